@@ -1,12 +1,13 @@
 package dev.longboat.cli;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Note;
 import dev.longboat.api.StoreException;
 import dev.longboat.cli.classic.ClassicClient;
 import dev.longboat.cli.contexts.Connections;
 import dev.longboat.cli.contexts.ContextException;
 import dev.longboat.cli.contexts.Libraries;
-import dev.longboat.cli.contexts.Servers;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.help.HelpPage;
 import dev.longboat.cli.help.HelpTexts;
@@ -77,7 +78,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(
         name = "lbclient",
         mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
+        versionProvider = VersionVerb.class,
         scope = ScopeType.INHERIT,
         synopsisSubcommandLabel = "VERB",
         description = "Talks to a Longboat server.",
@@ -314,10 +315,8 @@ public final class LbClient {
             return version;
         }
         try {
-            if (options.all() && !(last.commandSpec().userObject() instanceof Verb verb && verb.takesAll())) {
-                throw new UsageException("--all belongs to --help");
-            }
             Object chosen = last.commandSpec().userObject();
+            refuseIf(options.all() && !(chosen instanceof Verb verb && verb.takesAll()), "--all belongs to --help");
             if (chosen instanceof Verb verb) {
                 return run(verb).number();
             } else if (chosen instanceof ShellVerb shell) {
@@ -332,7 +331,7 @@ public final class LbClient {
                             .distinct()
                             .collect(Collectors.joining(", ")));
         } catch (UsageException e) {
-            return usage(new ParameterException(line, String.valueOf(e.getMessage()), e), List.of());
+            return usage(e.phrase(), last.commandSpec().qualifiedName());
         } catch (IOException | SweepStoppedException | StoreException | ContextException e) {
             return failed(
                     e,
@@ -388,16 +387,14 @@ public final class LbClient {
     }
 
     private int help(CommandLine line) {
-        HelpPage.of(line, Verbs.GROUPS, here.words(), options.all()).print();
+        HelpPage.print(line, Verbs.GROUPS, here.words(), options.all());
         return ExitCode.OK.number();
     }
 
     private ExitStatus run(Verb verb) throws IOException {
         ClassicWords words = options.words(here.words().language());
         OutputFormat format = words == null ? format(verb) : null;
-        if (options.endsRowsWithNul() && format != OutputFormat.raw) {
-            throw new UsageException("%s needs %s", "--null", "-o raw");
-        }
+        refuseIf(options.endsRowsWithNul() && format != OutputFormat.raw, "%s needs %s", "--null", "-o raw");
         Note note = verb.note();
         StandardOutput stdout = runs.inShell() ? StandardOutput.ofLine(here.out()) : new StandardOutput(here.out());
         target = verb.target(options);
@@ -424,11 +421,10 @@ public final class LbClient {
         List<String> given = new ArrayList<>();
         for (ParseResult part : List.of(parsed, verb)) {
             for (OptionSpec option : part.matchedOptions()) {
-                List<String> values = option.originalStringValues();
-                given.add(
-                        option.arity().max() == 0
-                                ? option.longestName()
-                                : option.longestName() + "=" + values.getLast());
+                String value = option.arity().max() == 0
+                        ? ""
+                        : "=" + option.originalStringValues().getLast();
+                given.add(option.longestName() + value);
             }
         }
         given.removeIf(ShellVerb.KEEP_GOING::equals);
@@ -439,9 +435,10 @@ public final class LbClient {
     private OutputFormat format(Verb verb) {
         OutputFormat chosen = options.output();
         if (chosen != null) {
-            if (chosen.isForExportOnly() && !(verb instanceof ExportVerb)) {
-                throw new UsageException("only export writes the format %s", chosen);
-            }
+            refuseIf(
+                    chosen.isForExportOnly() && !(verb instanceof ExportVerb),
+                    "only export writes the format %s",
+                    chosen);
             return chosen;
         }
         return verb.isRawForPipes() && !here.outIsTerminal() ? OutputFormat.raw : OutputFormat.table;
@@ -449,13 +446,13 @@ public final class LbClient {
 
     private Report report(StandardOutput stdout, @Nullable OutputFormat format, @Nullable ClassicWords words) {
         if (words != null) {
-            return new ClassicReport(stdout, words, here.zone());
+            return new ClassicReport(stdout, words);
         }
         return switch (format == null ? OutputFormat.table : format) {
-            case json -> new JsonReport(stdout, here.zone(), JsonReport.Listing.ARRAY);
-            case ndjson -> new JsonReport(stdout, here.zone(), JsonReport.Listing.LINES);
+            case json -> new JsonReport(stdout, JsonReport.Listing.ARRAY);
+            case ndjson -> new JsonReport(stdout, JsonReport.Listing.LINES);
             case csv -> new CsvReport(stdout, here);
-            case raw -> new RawReport(stdout, here.zones(), options.endsRowsWithNul());
+            case raw -> new RawReport(stdout, options.endsRowsWithNul());
             case table, env, properties, yaml, json_tree ->
                 new TableReport(stdout, here.zones(), here.words(), ValueView.of(here.outIsTerminal(), here.env()));
         };
@@ -498,14 +495,12 @@ public final class LbClient {
         }
         if (thrown instanceof LongboatException.Unavailable unavailable
                 && unavailable.reason().isEmpty()) {
-            target.servers().withNeighbours().ifPresent(this::adviseNeighbours);
+            target.servers()
+                    .withNeighbours()
+                    .ifPresent(all -> here.say(
+                            "other servers listen on this machine; if they are nodes of the same cluster, name all: %s",
+                            target.commandToUse(all.toString())));
         }
         return failure.code();
-    }
-
-    private void adviseNeighbours(Servers all) {
-        here.say(
-                "other servers listen on this machine; if they are nodes of the same cluster, name all: %s",
-                target.commandToUse(all.toString()));
     }
 }

@@ -33,12 +33,14 @@ import javax.tools.ToolProvider;
 
 /// Collects every sentence that the program can show: those in its source code, the texts of its
 /// help, the names of its facts, and the reasons of servers. In the source code, they are the first
-/// argument of `Phrase.of`, `say`, `told` and `new UsageException`. The classic clients are left
-/// out, because they have sentences of their own. Confined to its test's thread.
+/// argument of `Phrase.of`, `say`, `told` and `new UsageException`, and the second of `fail` and
+/// `refuseIf`. The classic clients are left out, because they have sentences of their own. Confined
+/// to its test's thread.
 final class Sentences extends TreeScanner<Void, Void> {
     private static final Path SOURCES = Path.of("src/main/java/dev/longboat/cli");
     private static final Path COPY_SOURCES = Path.of("../../service/etcdproto/src/main/java");
     private static final Set<String> SAYING = Set.of("say", "told");
+    private static final Set<String> SAYING_SECOND = Set.of("fail", "refuseIf");
     private static final Set<String> NAMING =
             Set.of("text", "number", "bytes", "said", "flag", "milliseconds", "instant");
     private static final String FACT = "[a-z][a-z0-9]*(_[a-z][a-z0-9]*)*";
@@ -114,6 +116,8 @@ final class Sentences extends TreeScanner<Void, Void> {
                 : call.getMethodSelect().toString();
         if (call.getMethodSelect().toString().matches("(Phrase|Sentence)\\.of")) {
             sentence(call.getArguments().getFirst(), true);
+        } else if (SAYING_SECOND.contains(name)) {
+            sentence(call.getArguments().get(1), true);
         } else if (SAYING.contains(name) && !call.getArguments().isEmpty()) {
             sentence(call.getArguments().getFirst(), false);
         } else if (NAMING.contains(name) && !call.getArguments().isEmpty()) {

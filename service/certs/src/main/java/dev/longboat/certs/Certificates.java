@@ -22,10 +22,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Date;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.style.BCStyle;
 import org.bouncycastle.asn1.x500.style.IETFUtils;
@@ -57,8 +60,7 @@ public final class Certificates {
             while (from >= 0) {
                 int next = text.indexOf("-----BEGIN ", from + 1);
                 String one = text.substring(from, next < 0 ? text.length() : next);
-                certificates.add((X509Certificate) CertificateFactory.getInstance("X.509")
-                        .generateCertificate(new ByteArrayInputStream(one.getBytes(StandardCharsets.ISO_8859_1))));
+                certificates.add(decode(one.getBytes(StandardCharsets.ISO_8859_1)));
                 from = text.indexOf("-----BEGIN CERTIFICATE-----", from + 1);
             }
         } catch (GeneralSecurityException e) {
@@ -91,6 +93,11 @@ public final class Certificates {
     /// Returns a certificate in the PEM form.
     public static String pem(X509Certificate certificate) {
         return PemKey.text("CERTIFICATE", encode(certificate));
+    }
+
+    /// Returns certificates in the PEM form, one after the other.
+    public static String pemOfAll(List<X509Certificate> certificates) {
+        return certificates.stream().map(Certificates::pem).collect(Collectors.joining());
     }
 
     /// Returns the SHA-256 of a certificate as it is shown and compared, such as `sha256:3f…`.
@@ -177,7 +184,7 @@ public final class Certificates {
     /// Returns the common name of a certificate that names nobody by a URI of ours. To be trusted
     /// only if the operator's own authority has signed it.
     public static Optional<String> commonName(X509Certificate certificate) {
-        return uris(certificate).isEmpty() ? subjectName(certificate) : Optional.empty();
+        return uris(certificate).isEmpty() ? name(certificate.getSubjectX500Principal()) : Optional.empty();
     }
 
     private static List<String> uris(X509Certificate certificate) {
@@ -214,12 +221,11 @@ public final class Certificates {
     public static Optional<String> fault(X509Certificate certificate, String host, Instant now) {
         String whose = "the certificate of " + owner(certificate);
         if (now.isAfter(certificate.getNotAfter().toInstant())) {
-            return Optional.of(
-                    whose + " expired on " + time(certificate.getNotAfter().toInstant()) + ": make a new one");
+            return Optional.of(whose + " expired on " + time(certificate.getNotAfter()) + ": make a new one");
         }
         if (now.isBefore(certificate.getNotBefore().toInstant())) {
             return Optional.of(whose + " is good only from "
-                    + time(certificate.getNotBefore().toInstant())
+                    + time(certificate.getNotBefore())
                     + " on: check the clock of this machine");
         }
         if (!host.isEmpty() && !isFor(certificate, host)) {
@@ -248,16 +254,15 @@ public final class Certificates {
     /// Explains a certificate in a few lines: whose it is, for what, until when, and signed by
     /// whom.
     public static List<String> explain(X509Certificate certificate) {
-        String issuer = name(X500Name.getInstance(
-                        certificate.getIssuerX500Principal().getEncoded()))
-                .orElse(certificate.getIssuerX500Principal().getName());
-        boolean isOwn = certificate.getIssuerX500Principal().equals(certificate.getSubjectX500Principal());
+        X500Principal issuer = certificate.getIssuerX500Principal();
+        boolean isOwn = issuer.equals(certificate.getSubjectX500Principal());
+        String signer = name(issuer).orElse(issuer.getName());
         return List.of(
                 "belongs to   " + owner(certificate),
                 "good for     " + purpose(certificate),
-                "good from    " + time(certificate.getNotBefore().toInstant()),
-                "good until   " + time(certificate.getNotAfter().toInstant()),
-                "signed by    " + (isOwn ? "itself" : issuer),
+                "good from    " + time(certificate.getNotBefore()),
+                "good until   " + time(certificate.getNotAfter()),
+                "signed by    " + (isOwn ? "itself" : signer),
                 "fingerprint  " + fingerprint(certificate));
     }
 
@@ -266,7 +271,7 @@ public final class Certificates {
         return user(certificate)
                 .map(name -> "the user " + name)
                 .or(() -> node(certificate).map(name -> "the node " + name))
-                .or(() -> subjectName(certificate))
+                .or(() -> name(certificate.getSubjectX500Principal()))
                 .orElseGet(() -> certificate.getSubjectX500Principal().getName());
     }
 
@@ -284,15 +289,12 @@ public final class Certificates {
         return hosts.isEmpty() ? "nothing that Longboat knows" : "a server at " + String.join(", ", hosts);
     }
 
-    private static String time(Instant moment) {
-        return TIME.format(moment);
+    private static String time(Date moment) {
+        return TIME.format(moment.toInstant());
     }
 
-    private static Optional<String> subjectName(X509Certificate certificate) {
-        return name(X500Name.getInstance(certificate.getSubjectX500Principal().getEncoded()));
-    }
-
-    private static Optional<String> name(X500Name name) {
+    private static Optional<String> name(X500Principal principal) {
+        X500Name name = X500Name.getInstance(principal.getEncoded());
         List<String> found = Arrays.stream(name.getRDNs(BCStyle.CN))
                 .flatMap(part -> Arrays.stream(part.getTypesAndValues()))
                 .filter(attribute -> attribute.getType().equals(BCStyle.CN))

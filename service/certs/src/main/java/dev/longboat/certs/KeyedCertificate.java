@@ -35,10 +35,7 @@ public record KeyedCertificate(PrivateKey key, List<X509Certificate> chain) {
     /// first, so a power cut never leaves the new certificate without its key.
     public void write(Path certificate, Path key) throws IOException {
         TlsFile.replace(key, PemKey.text("PRIVATE KEY", this.key.getEncoded()), true);
-        TlsFile.replace(
-                certificate,
-                String.join("", chain.stream().map(Certificates::pem).toList()),
-                false);
+        TlsFile.replace(certificate, Certificates.pemOfAll(chain), false);
     }
 
     /// Returns the certificate that the key belongs to.

@@ -8,6 +8,8 @@ import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
+import java.util.Map;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PKCSObjectIdentifiers;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
@@ -19,6 +21,8 @@ import org.bouncycastle.pkcs.PKCS8EncryptedPrivateKeyInfo;
 /// Private keys in PEM files, in each of the forms in which they are found. Immutable.
 final class PemKey {
     private static final int LINE_CHARACTERS = 64;
+    private static final Map<ASN1ObjectIdentifier, String> ALGORITHMS =
+            Map.of(X9ObjectIdentifiers.id_ecPublicKey, "EC", PKCSObjectIdentifiers.rsaEncryption, "RSA");
 
     private PemKey() {}
 
@@ -51,14 +55,7 @@ final class PemKey {
 
     private static PrivateKey key(PrivateKeyInfo key) throws IOException, GeneralSecurityException {
         var algorithm = key.getPrivateKeyAlgorithm().getAlgorithm();
-        String name;
-        if (algorithm.equals(X9ObjectIdentifiers.id_ecPublicKey)) {
-            name = "EC";
-        } else if (algorithm.equals(PKCSObjectIdentifiers.rsaEncryption)) {
-            name = "RSA";
-        } else {
-            name = algorithm.getId();
-        }
+        String name = ALGORITHMS.getOrDefault(algorithm, algorithm.getId());
         return KeyFactory.getInstance(name).generatePrivate(new PKCS8EncodedKeySpec(key.getEncoded()));
     }
 

@@ -31,7 +31,8 @@ abstract sealed class ConfigurationExport extends PairWriter permits EnvExport, 
     abstract void writeAll() throws IOException;
 
     @Override
-    public final void write(byte[] key, byte[] value) throws FormatException {
+    public final void write(byte[] key, byte[] value, long expiresMillis) throws FormatException {
+        requirePermanent(key, expiresMillis);
         bytes += key.length + value.length;
         if (pairs.size() == KEYS_MAX || bytes > BYTES_MAX) {
             throw new FormatException(0, Problem.EXPORT_TOO_LARGE, KEYS_MAX, BYTES_MAX >> 20);
@@ -52,6 +53,6 @@ abstract sealed class ConfigurationExport extends PairWriter permits EnvExport, 
     }
 
     static FormatException refusal(Problem problem, String name) {
-        return new FormatException(0, problem, FormatException.shown(name.getBytes(UTF_8)));
+        return new FormatException(0, problem, FormatException.shown(name));
     }
 }

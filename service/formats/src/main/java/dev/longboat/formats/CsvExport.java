@@ -20,15 +20,13 @@ final class CsvExport extends PairWriter {
     CsvExport(OutputStream out, boolean asText, boolean hasExpiries) throws IOException {
         this.out = new BufferedWriter(new OutputStreamWriter(out, UTF_8));
         this.hasExpiries = hasExpiries;
-        this.table = new CsvWriter(
-                this.out,
-                row(
-                        CsvLayout.KEY,
-                        CsvLayout.VALUE,
-                        CsvLayout.KEY + CsvLayout.BASE64,
-                        CsvLayout.VALUE + CsvLayout.BASE64,
-                        Pair.EXPIRES),
-                asText);
+        List<String> header = row(
+                CsvLayout.KEY,
+                CsvLayout.VALUE,
+                CsvLayout.KEY + CsvLayout.BASE64,
+                CsvLayout.VALUE + CsvLayout.BASE64,
+                Pair.EXPIRES);
+        this.table = new CsvWriter(this.out, header, asText);
     }
 
     /// The last cell is that of the expiry.
@@ -37,14 +35,9 @@ final class CsvExport extends PairWriter {
     }
 
     @Override
-    public void write(byte[] key, byte[] value) throws IOException {
-        write(key, value, Pair.PERMANENT);
-    }
-
-    @Override
     public void write(byte[] key, byte[] value, long expiresMillis) throws IOException {
-        if (!hasExpiries && expiresMillis != Pair.PERMANENT) {
-            throw new FormatException(0, Problem.EXPIRY_LOST, FormatException.shown(key));
+        if (!hasExpiries) {
+            requirePermanent(key, expiresMillis);
         }
         Optional<String> keyText = text(key).filter(text -> !text.isBlank()); // A blank row is skipped.
         Optional<String> valueText = text(value);

@@ -14,8 +14,6 @@ public final class DistinctKeys implements PairSink {
     /// ISO 8859-1 gives each byte a character of its own.
     private final Map<String, Long> lines = new HashMap<>();
 
-    public DistinctKeys() {}
-
     @Override
     public void accept(Pair pair) throws FormatException {
         Long earlier = lines.putIfAbsent(new String(pair.key(), ISO_8859_1), pair.line());

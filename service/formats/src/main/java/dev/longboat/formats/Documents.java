@@ -61,7 +61,7 @@ final class Documents {
     /// Notes that a nested name begins. If the last one wins, an earlier list of this name goes.
     void enter(List<String> path) {
         if (slashed.isEmpty() && path.getLast().contains("/")) {
-            slashed = Optional.of(FormatException.shown(path.getLast().getBytes(UTF_8)));
+            slashed = Optional.of(FormatException.shown(path.getLast()));
         }
         if (options.lastWins()) {
             String name = new String(String.join("/", path).getBytes(UTF_8), ISO_8859_1);
@@ -127,11 +127,7 @@ final class Documents {
             for (int i = 0; i < items.size(); i++) {
                 Pair item = items.get(i);
                 byte[] index = ("/" + i).getBytes(UTF_8);
-                sink.accept(
-                        items.size() == 1
-                                ? item
-                                : Pair.checked(item.key(), index, item.value(), item.line())
-                                        .until(item.expiresMillis()));
+                sink.accept(items.size() == 1 ? item : item.renamed(item.key(), index));
             }
         }
     }

@@ -31,6 +31,10 @@ public final class FormatException extends IOException {
         return new String(key, 0, Math.min(key.length, SHOWN_BYTES_MAX), UTF_8);
     }
 
+    static String shown(String key) {
+        return shown(key.getBytes(UTF_8));
+    }
+
     /// Returns the line, counted from 1; 0 if the problem is one of the whole file.
     public long line() {
         return line;

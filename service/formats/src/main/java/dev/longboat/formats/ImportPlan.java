@@ -57,8 +57,6 @@ public final class ImportPlan<S> {
     private long writtenBytes;
     private long leased;
 
-    public ImportPlan() {}
-
     /// Adds a pair of the file. It counts as new until [#compare] has seen its key.
     public void add(byte[] key, byte[] value) {
         put(new Step<>(key, Optional.of(value), Optional.empty(), Effect.CREATED));
@@ -89,11 +87,10 @@ public final class ImportPlan<S> {
     public void compare(byte[] key, long valueBytes, boolean hasLease, Supplier<byte[]> value, S stored) {
         Optional<byte[]> wanted = wanted(key);
         boolean staysPermanent = !hasLease && !expiries.containsKey(ByteBuffer.wrap(key));
-        Effect effect = wanted.map(
-                        bytes -> staysPermanent && bytes.length == valueBytes && Arrays.equals(bytes, value.get())
-                                ? Effect.UNCHANGED
-                                : Effect.CHANGED)
-                .orElse(Effect.DELETED);
+        boolean isSame = staysPermanent
+                && wanted.filter(bytes -> bytes.length == valueBytes && Arrays.equals(bytes, value.get()))
+                        .isPresent();
+        Effect effect = wanted.isEmpty() ? Effect.DELETED : isSame ? Effect.UNCHANGED : Effect.CHANGED;
         put(new Step<>(key, wanted, Optional.of(stored), effect));
         leased += hasLease ? 1 : 0;
     }

@@ -2,9 +2,7 @@ package dev.longboat.formats;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -67,11 +65,6 @@ final class IniPairs {
     /// Whether that line looks like a path of Windows.
     private boolean isPath;
 
-    /// Where another program may read the file otherwise.
-    private final Map<Warning.Kind, Doubt> doubts = new EnumMap<>(Warning.Kind.class);
-
-    private record Doubt(long count, long firstLine) {}
-
     private record Entry(String key, long line, int indentation) {}
 
     private IniPairs(Input input, boolean isGuessed) {
@@ -79,18 +72,18 @@ final class IniPairs {
         this.isGuessed = isGuessed;
     }
 
-    static void read(Input input, boolean isGuessed, List<Warning> warnings) throws IOException {
+    static void read(Input input, boolean isGuessed) throws IOException {
         IniPairs file = new IniPairs(input, isGuessed);
         BufferedReader lines = new BufferedReader(input);
         for (String text = lines.readLine(); text != null; text = lines.readLine()) {
             file.take(Input.withoutMark(text));
         }
         file.endEntry();
-        file.doubts.forEach((kind, doubt) -> warnings.add(kind.with(doubt.count(), doubt.firstLine())));
     }
 
+    /// Notes a line that another program may read otherwise.
     private void warn(Warning.Kind kind) {
-        doubts.merge(kind, new Doubt(1, line), (earlier, _) -> new Doubt(earlier.count() + 1, earlier.firstLine()));
+        input.note(kind, line);
     }
 
     private void take(String written) throws IOException {

@@ -26,11 +26,6 @@ final class JsonExport extends PairWriter {
     }
 
     @Override
-    public void write(byte[] key, byte[] value) throws IOException {
-        write(key, value, Pair.PERMANENT);
-    }
-
-    @Override
     public void write(byte[] key, byte[] value, long expiresMillis) throws IOException {
         try {
             json.writeRaw(!isArray ? "" : isEmpty ? "[\n" : ",\n");

@@ -108,9 +108,8 @@ final class JsonPairs {
     /// Reads the value that begins with the current token.
     private void tree(List<String> path, long line) throws IOException {
         input.beginPair(line);
-        if (path.size() > Pair.DEPTH_MAX) {
-            throw new FormatException(line, Problem.TOO_DEEP, Pair.DEPTH_MAX);
-        } else if (json.currentToken().isScalarValue()) {
+        Pair.requireDepth(path, line);
+        if (json.currentToken().isScalarValue()) {
             input.add(String.join("/", path), json.getString(), line);
             return;
         }
@@ -203,11 +202,8 @@ final class JsonPairs {
         if (format == Format.CONSUL && Pair.isFolderEntry(key, stored.length)) {
             input.note(Warning.Kind.FOLDERS, line);
         } else {
-            input.add(
-                    key,
-                    stored,
-                    line,
-                    expires == Pair.PERMANENT && hasLease && isVersion ? Pair.EXPIRY_UNKNOWN : expires);
+            boolean isUnknown = expires == Pair.PERMANENT && hasLease && isVersion;
+            input.add(key, stored, line, isUnknown ? Pair.EXPIRY_UNKNOWN : expires);
         }
     }
 

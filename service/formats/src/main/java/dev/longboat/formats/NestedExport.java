@@ -1,7 +1,5 @@
 package dev.longboat.formats;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -73,8 +71,7 @@ final class NestedExport extends ConfigurationExport {
         int depth = 1;
         for (int slash = name.indexOf('/'); slash >= 0; slash = name.indexOf('/', slash + 1)) {
             if (++depth > Pair.DEPTH_MAX) {
-                throw new FormatException(
-                        0, Problem.NAME_TOO_DEEP, FormatException.shown(name.getBytes(UTF_8)), Pair.DEPTH_MAX);
+                throw new FormatException(0, Problem.NAME_TOO_DEEP, FormatException.shown(name), Pair.DEPTH_MAX);
             } else if (pairs.containsKey(name.substring(0, slash))) {
                 throw refusal(Problem.VALUE_AND_FOLDER, name.substring(0, slash));
             }

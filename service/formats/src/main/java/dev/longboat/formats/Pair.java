@@ -1,13 +1,14 @@
 package dev.longboat.formats;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.util.Arrays;
+import java.util.List;
 import java.util.regex.Pattern;
 
 /// A key and its value, with the line of the file in which they begin. The arrays are shared, and
 /// nobody changes them. Immutable.
-public final class Pair {
+///
+/// @param line counts from 1; 0 if the source has no lines
+public record Pair(byte[] key, byte[] value, long line, long expiresMillis) {
     /// The longest key, which is that of a store.
     public static final int KEY_BYTES_MAX = 65_535;
 
@@ -34,21 +35,8 @@ public final class Pair {
 
     private static final Pattern EXPIRY = Pattern.compile("[1-9]\\d{0,13}");
 
-    private final byte[] key;
-    private final byte[] value;
-    private final long line;
-    private final long expiresMillis;
-
-    /// @param line counts from 1; 0 if the source has no lines
     public Pair(byte[] key, byte[] value, long line) {
         this(key, value, line, PERMANENT);
-    }
-
-    private Pair(byte[] key, byte[] value, long line, long expiresMillis) {
-        this.expiresMillis = expiresMillis;
-        this.key = key;
-        this.value = value;
-        this.line = line;
     }
 
     /// Returns a pair whose key is a prefix and a name.
@@ -67,13 +55,21 @@ public final class Pair {
         return new Pair(key, value, line);
     }
 
+    /// Like [#checked], with the value, the line and the expiry of this pair.
+    Pair renamed(byte[] prefix, byte[] name) throws FormatException {
+        return checked(prefix, name, value, line).until(expiresMillis);
+    }
+
+    /// Refuses names that are nested too deep.
+    static void requireDepth(List<String> path, long line) throws FormatException {
+        if (path.size() > DEPTH_MAX) {
+            throw new FormatException(line, Problem.TOO_DEEP, DEPTH_MAX);
+        }
+    }
+
     /// Returns this pair with an expiry, in milliseconds since 1970, or [#PERMANENT].
     public Pair until(long millis) {
         return millis == expiresMillis ? this : new Pair(key, value, line, millis);
-    }
-
-    public long expiresMillis() {
-        return expiresMillis;
     }
 
     /// Returns the time to live of a put that is made now; 0 for none.
@@ -84,21 +80,9 @@ public final class Pair {
     /// Reads the expiry of a record. No text stands for none.
     static long expiry(String text, long line) throws FormatException {
         if (!text.isEmpty() && !EXPIRY.matcher(text).matches()) {
-            throw new FormatException(line, Problem.EXPIRY, FormatException.shown(text.getBytes(UTF_8)));
+            throw new FormatException(line, Problem.EXPIRY, FormatException.shown(text));
         }
         return text.isEmpty() ? PERMANENT : Long.parseLong(text);
-    }
-
-    public byte[] key() {
-        return key;
-    }
-
-    public byte[] value() {
-        return value;
-    }
-
-    public long line() {
-        return line;
     }
 
     /// Whether a key only marks a folder, as Consul's do: it ends with a slash, and has no value.

@@ -26,10 +26,6 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
         }
     }
 
-    public PairReader(Optional<Format> format, ByteBuffer prefix, List<String> columns) {
-        this(format, prefix, columns, ReadOptions.DEFAULTS);
-    }
-
     /// How a text was read.
     ///
     /// @param format       is never [Format#JSON], but the format that this has turned out to be
@@ -59,8 +55,8 @@ public record PairReader(Optional<Format> format, ByteBuffer prefix, List<String
         int linesSkipped = 0;
         switch (found) {
             case ENV -> EnvPairs.read(input, isGuessed);
-            case PROPERTIES -> PropertiesPairs.read(input, isGuessed);
-            case INI -> IniPairs.read(input, isGuessed, warnings);
+            case PROPERTIES -> new PropertiesPairs(input, isGuessed).read();
+            case INI -> IniPairs.read(input, isGuessed);
             case TOML -> TomlPairs.read(input);
             case CSV -> linesSkipped = CsvPairs.read(input, columns);
             case YAML -> YamlPairs.read(input);

@@ -62,18 +62,19 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
 
     /// Writes a pair. Its value must not exceed [Pair#VALUE_BYTES_MAX], or nobody can read it.
     ///
-    /// @throws FormatException if the format cannot hold it
-    public abstract void write(byte[] key, byte[] value) throws IOException;
-
-    /// Writes a pair that may expire.
-    ///
     /// @param expiresMillis since 1970, or [Pair#PERMANENT]
     /// @throws FormatException if the format cannot hold it
-    public void write(byte[] key, byte[] value, long expiresMillis) throws IOException {
+    public abstract void write(byte[] key, byte[] value, long expiresMillis) throws IOException;
+
+    /// Writes a pair that does not expire.
+    public final void write(byte[] key, byte[] value) throws IOException {
+        write(key, value, Pair.PERMANENT);
+    }
+
+    static void requirePermanent(byte[] key, long expiresMillis) throws FormatException {
         if (expiresMillis != Pair.PERMANENT) {
             throw new FormatException(0, Problem.EXPIRY_LOST, FormatException.shown(key));
         }
-        write(key, value);
     }
 
     /// Returns how many values so far are strings only because the export is not typed.

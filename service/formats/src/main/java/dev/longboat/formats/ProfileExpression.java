@@ -17,17 +17,14 @@ final class ProfileExpression {
     private final Predicate<String> isActive;
     private final Deque<String> tokens = new ArrayDeque<>();
 
-    private ProfileExpression(Pair pair, Predicate<String> isActive) {
+    /// Takes the value of a pair as the expression.
+    ProfileExpression(Pair pair, Predicate<String> isActive) {
         this.pair = pair;
         this.isActive = isActive;
     }
 
-    /// Evaluates the value of a pair, and asks about every profile in it.
-    static boolean matches(Pair pair, Predicate<String> isActive) throws FormatException {
-        return new ProfileExpression(pair, isActive).whole();
-    }
-
-    private boolean whole() throws FormatException {
+    /// Evaluates the expression, and asks about every profile in it.
+    boolean matches() throws FormatException {
         TOKEN.matcher(new String(pair.value(), UTF_8))
                 .results()
                 .limit(TOKENS_MAX)

@@ -27,16 +27,12 @@ final class PropertiesPairs {
     private long separatorLine;
     private boolean hasProfiles;
 
-    private PropertiesPairs(Input input, boolean isGuessed) {
+    PropertiesPairs(Input input, boolean isGuessed) {
         this.input = input;
         this.isGuessed = isGuessed;
     }
 
-    static void read(Input input, boolean isGuessed) throws IOException {
-        new PropertiesPairs(input, isGuessed).entries();
-    }
-
-    private void entries() throws IOException {
+    void read() throws IOException {
         BufferedReader lines = new BufferedReader(input);
         StringBuilder entry = new StringBuilder();
         long line = 0;

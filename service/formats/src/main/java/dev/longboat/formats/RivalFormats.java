@@ -29,10 +29,8 @@ final class RivalFormats {
                 String other = theirs.get(pair.getKey());
                 // A lenient format takes any text, so only TOML's other keys mean something.
                 if (other == null ? rival == Format.TOML && !theirs.isEmpty() : !other.equals(pair.getValue())) {
-                    warnings.add(Warning.Kind.RIVAL.with(
-                            guessed.toString(),
-                            rival.toString(),
-                            FormatException.shown(pair.getKey().getBytes(UTF_8))));
+                    String key = FormatException.shown(pair.getKey());
+                    warnings.add(Warning.Kind.RIVAL.with(guessed.toString(), rival.toString(), key));
                     return;
                 }
             }

@@ -1,7 +1,6 @@
 package dev.longboat.formats;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,6 +13,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -72,12 +72,7 @@ final class SpringProfiles {
                 String root = item.find() ? name.substring(0, item.start()) : name;
                 own.put(property(root), root);
                 String kept = spellings.getOrDefault(property(root), root) + name.substring(root.length());
-                Pair pair = Pair.checked(
-                                prefix,
-                                kept.getBytes(ISO_8859_1),
-                                entry.getValue().value(),
-                                entry.getValue().line())
-                        .until(entry.getValue().expiresMillis());
+                Pair pair = entry.getValue().renamed(prefix, kept.getBytes(ISO_8859_1));
                 merged.computeIfAbsent(property(name), _ -> new ArrayList<>()).add(pair);
             }
         }
@@ -93,10 +88,11 @@ final class SpringProfiles {
                 return false;
             } else if (isActivation(entry.getKey()) && entry.getValue().value().length > 0) {
                 isConditional = true;
-                matches |= ProfileExpression.matches(entry.getValue(), profile -> {
+                Predicate<String> isActive = profile -> {
                     named.add(profile);
                     return active.contains(profile);
-                });
+                };
+                matches |= new ProfileExpression(entry.getValue(), isActive).matches();
             }
         }
         return matches || !isConditional;
@@ -114,11 +110,8 @@ final class SpringProfiles {
     /// Returns the pairs in the order of their lines.
     List<Pair> finish(List<Warning> warnings) throws FormatException {
         if (named.size() > 1 && Collections.disjoint(named, active)) {
-            throw new FormatException(
-                    0,
-                    Problem.PROFILE_MISSING,
-                    String.join(",", active),
-                    FormatException.shown(String.join(", ", named).getBytes(UTF_8)));
+            String known = FormatException.shown(String.join(", ", named));
+            throw new FormatException(0, Problem.PROFILE_MISSING, String.join(",", active), known);
         }
         active.stream()
                 .filter(profile -> !named.contains(profile))

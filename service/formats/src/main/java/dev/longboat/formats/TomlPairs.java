@@ -79,9 +79,7 @@ final class TomlPairs {
     }
 
     private void value(TomlValue value, long line) throws IOException {
-        if (path.size() > Pair.DEPTH_MAX) {
-            throw new FormatException(line, Problem.TOO_DEEP, Pair.DEPTH_MAX);
-        }
+        Pair.requireDepth(path, line);
         switch (value.get()) {
             case TomlTable table when !table.isEmpty() -> children(table.elements());
             case TomlArray array when !array.isEmpty() -> children(array.elements());

@@ -135,7 +135,7 @@ final class YamlPairs {
             repeat(anchored(alias), _ -> true, line);
             return;
         }
-        requireDepth(line);
+        Pair.requireDepth(path, line);
         Optional<Anchor> anchor = ((NodeEvent) first).getAnchor();
         if (anchor.isPresent()) {
             anchors.remove(anchor.get());
@@ -233,7 +233,7 @@ final class YamlPairs {
             countRepeated(leaf, line);
             if (isWanted.test(leaf)) {
                 path.addAll(leaf.path());
-                requireDepth(line);
+                Pair.requireDepth(path, line);
                 add(leaf.value().array(), line);
                 path.subList(depth, path.size()).clear();
             }
@@ -256,12 +256,6 @@ final class YamlPairs {
                         .sum();
         if (++repeatedValues > REPEATED_VALUES_MAX || repeatedBytes > REPEATED_BYTES_MAX) {
             throw new FormatException(line, Problem.ALIASES_TOO_LARGE, REPEATED_VALUES_MAX, REPEATED_BYTES_MAX >> 20);
-        }
-    }
-
-    private void requireDepth(long line) throws FormatException {
-        if (path.size() > Pair.DEPTH_MAX) {
-            throw new FormatException(line, Problem.TOO_DEEP, Pair.DEPTH_MAX);
         }
     }
 

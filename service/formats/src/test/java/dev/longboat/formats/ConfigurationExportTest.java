@@ -142,7 +142,7 @@ final class ConfigurationExportTest {
                     seed == 0 ? Map.of() : format == Format.ENV ? variables(random, seed) : tree(random, "", 0);
             String file = export(format, pairs);
             Map<String, String> read = new TreeMap<>();
-            new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of())
+            new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of(), ReadOptions.DEFAULTS)
                     .read(
                             new ByteArrayInputStream(file.getBytes(UTF_8)),
                             "",

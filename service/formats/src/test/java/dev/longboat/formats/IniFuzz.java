@@ -17,7 +17,8 @@ public final class IniFuzz {
     }
 
     static boolean accepts(byte[] input) throws IOException {
-        PairReader reader = new PairReader(Optional.of(Format.INI), ByteBuffer.allocate(0), List.of());
+        PairReader reader =
+                new PairReader(Optional.of(Format.INI), ByteBuffer.allocate(0), List.of(), ReadOptions.DEFAULTS);
         try {
             var _ = reader.read(new ByteArrayInputStream(input), "", _ -> {});
             return true;

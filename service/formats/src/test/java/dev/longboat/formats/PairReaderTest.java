@@ -30,10 +30,11 @@ final class PairReaderTest {
     private static List<String> read(String name, InputStream in, String... columns) throws IOException {
         List<String> pairs = new ArrayList<>();
         DistinctKeys keys = new DistinctKeys();
-        new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of(columns)).read(in, name, pair -> {
-            keys.accept(pair);
-            pairs.add(new String(pair.key(), UTF_8) + "=" + new String(pair.value(), UTF_8));
-        });
+        new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of(columns), ReadOptions.DEFAULTS)
+                .read(in, name, pair -> {
+                    keys.accept(pair);
+                    pairs.add(new String(pair.key(), UTF_8) + "=" + new String(pair.value(), UTF_8));
+                });
         return pairs;
     }
 
@@ -331,7 +332,7 @@ final class PairReaderTest {
     }
 
     private static List<Warning.Kind> warnings(String text) throws IOException {
-        return new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of())
+        return new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of(), ReadOptions.DEFAULTS)
                 .read(new ByteArrayInputStream(text.getBytes(UTF_8)), "", _ -> {}).warnings().stream()
                         .map(Warning::kind)
                         .toList();
@@ -453,7 +454,7 @@ final class PairReaderTest {
     }
 
     private static List<Warning> warnings(String name, String text) throws IOException {
-        return new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of())
+        return new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of(), ReadOptions.DEFAULTS)
                 .read(new ByteArrayInputStream(text.getBytes(UTF_8)), name, _ -> {})
                 .warnings();
     }

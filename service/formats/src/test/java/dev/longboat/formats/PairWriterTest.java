@@ -37,7 +37,7 @@ final class PairWriterTest {
 
     private static void comesBack(Format format, List<byte[]> written) throws IOException {
         List<byte[]> read = new ArrayList<>();
-        new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of())
+        new PairReader(Optional.empty(), ByteBuffer.allocate(0), List.of(), ReadOptions.DEFAULTS)
                 .read(new ByteArrayInputStream(export(format, written)), "", pair -> {
                     read.add(pair.key());
                     read.add(pair.value());

@@ -1,11 +1,13 @@
 package dev.longboat.survey;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Tally;
 import dev.longboat.api.internal.SearchBudget;
 import java.util.List;
+import java.util.Optional;
 
 /// Counts what is in folders, and how much of it is different now. Its work for one page is
 /// limited: the more it has looked at already, the less it looks at in the next folder. Confined to
@@ -98,18 +100,15 @@ final class FolderCounts {
         try (KeyWalk changed = new KeyWalk(parts, part -> comparison.changes(part, budget))) {
             while (compared < max && differing < Child.Folder.DIFFERS_MAX && changed.next()) {
                 compared++;
-                differing += isDifferent(changed) ? 1 : 0;
+                differing += isDifferent(changed.current()) ? 1 : 0;
             }
         }
         comparedLeft -= compared;
         return differing;
     }
 
-    private boolean isDifferent(KeyWalk changed) {
-        return Comparison.since(
-                        comparison.before(changed.current().key()),
-                        Comparison.value(changed.current()),
-                        VALUE_BYTES_MAX)
-                .isPresent();
+    private boolean isDifferent(KeyEvent last) {
+        Optional<KeyValue> before = comparison.before(last.key());
+        return Comparison.since(before, Comparison.value(last), VALUE_BYTES_MAX).isPresent();
     }
 }

@@ -35,6 +35,7 @@ final class KeyWalk implements AutoCloseable {
     boolean next() {
         Cancellation.check();
         stoppedAt = Optional.empty();
+        current = Optional.empty();
         while (!left.isEmpty()) {
             EventCursor events = cursor.orElseGet(() -> opening.apply(left.getFirst()));
             cursor = Optional.of(events);
@@ -45,13 +46,11 @@ final class KeyWalk implements AutoCloseable {
             }
             stoppedAt = events.stoppedAt();
             if (stoppedAt.isPresent()) {
-                current = Optional.empty();
                 return false;
             }
             close();
             left.removeFirst();
         }
-        current = Optional.empty();
         return false;
     }
 

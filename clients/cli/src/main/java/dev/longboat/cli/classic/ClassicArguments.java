@@ -102,4 +102,18 @@ record ClassicArguments(List<String> words, Map<String, List<String>> options, M
             faults.add(otherwise);
         }
     }
+
+    /// Adds a message to `faults` unless there are as many values as an operation needs.
+    ///
+    /// @param putOne the operation that writes one key
+    /// @param putAll the operation that writes several
+    static void checkValues(String op, String putOne, String putAll, int keys, int values, List<String> faults) {
+        if (op.equals(putOne)) {
+            expect(values == 1, op + " precisa de exatamente um valor, não de " + values, faults);
+        } else if (op.equals(putAll)) {
+            expect(values == keys, op + " precisa de tantos valores como chaves: " + keys + ", não " + values, faults);
+        } else {
+            expect(values == 0, op + " não aceita valores", faults);
+        }
+    }
 }

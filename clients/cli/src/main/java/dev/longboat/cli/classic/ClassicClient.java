@@ -86,7 +86,11 @@ public final class ClassicClient {
             return e.getStatus().getCode() == Status.Code.UNAVAILABLE ? ExitCode.UNAVAILABLE : ExitCode.REFUSED;
         } finally {
             channel.shutdownNow();
-            await(channel);
+            try {
+                var _ = channel.awaitTermination(1, TimeUnit.SECONDS);
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 
@@ -99,13 +103,5 @@ public final class ClassicClient {
         return StatusProto.fromStatusAndTrailers(status, failure.getTrailers()).getDetailsCount() > 0
                 ? "Não foi possível aceder à base de dados: " + status.getDescription()
                 : "Não foi possível contactar o servidor em " + target + ".";
-    }
-
-    private static void await(ManagedChannel channel) {
-        try {
-            var _ = channel.awaitTermination(1, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /// The client of the counter interface. It prints each reply as Rust, the language of the original
@@ -60,14 +61,16 @@ record CounterClient(ProcessEnvironment here, StandardOutput stdout) {
 
         /// Returns all keys with their versions. Without versions, each has version 0.
         List<ChaveVersao> versioned() {
-            List<ChaveVersao> all = new ArrayList<>();
-            for (int i = 0; i < keys.size(); i++) {
-                all.add(ChaveVersao.newBuilder()
-                        .setChave(keys.get(i))
-                        .setVersao(versions.isEmpty() ? 0 : versions.get(i).intValue())
-                        .build());
-            }
-            return all;
+            return IntStream.range(0, keys.size())
+                    .mapToObj(at -> ChaveVersao.newBuilder()
+                            .setChave(keys.get(at))
+                            .setVersao(version(at))
+                            .build())
+                    .toList();
+        }
+
+        int version(int at) {
+            return versions.isEmpty() ? 0 : versions.get(at).intValue();
         }
     }
 
@@ -108,15 +111,7 @@ record CounterClient(ProcessEnvironment here, StandardOutput stdout) {
             case "snapshot" -> expect(keys == 0, "snapshot não aceita chaves", faults);
             default -> faults.add("operação desconhecida: " + op + "; uma de " + String.join(", ", OPERATIONS));
         }
-        switch (op) {
-            case "insere" -> expect(values == 1, "insere precisa de exatamente um valor, não de " + values, faults);
-            case "insere-v" ->
-                expect(
-                        values == keys,
-                        "insere-v precisa de tantos valores como chaves: " + keys + ", não " + values,
-                        faults);
-            default -> expect(values == 0, op + " não aceita valores", faults);
-        }
+        ClassicArguments.checkValues(op, "insere", "insere-v", keys, values, faults);
         switch (op) {
             case "consulta", "remove", "snapshot" ->
                 expect(versions <= 1, op + " aceita no máximo uma versão, não " + versions, faults);
@@ -139,22 +134,12 @@ record CounterClient(ProcessEnvironment here, StandardOutput stdout) {
             case "insere" -> show(stub.insere(request.pair(0)));
             case "consulta" -> show(stub.consulta(request.key()));
             case "remove" -> show(stub.remove(request.key()));
-            case "insere-v" ->
-                showAll(ReplyCollector.<ChaveValor, Versao>all(streams::insereVarias, request.pairs())
-                        .iterator());
-            case "consulta-v" ->
-                showAll(ReplyCollector.<ChaveVersao, Tupla>all(streams::consultaVarias, request.versioned())
-                        .iterator());
-            case "remove-v" ->
-                showAll(ReplyCollector.<ChaveVersao, Versao>all(streams::removeVarias, request.versioned())
-                        .iterator());
+            case "insere-v" -> showAll(ReplyCollector.all(streams::insereVarias, request.pairs()));
+            case "consulta-v" -> showAll(ReplyCollector.all(streams::consultaVarias, request.versioned()));
+            case "remove-v" -> showAll(ReplyCollector.all(streams::removeVarias, request.versioned()));
             default ->
-                showAll(stub.snapshot(Versao.newBuilder()
-                        .setVersao(
-                                request.versions().isEmpty()
-                                        ? 0
-                                        : request.versions().getFirst().intValue())
-                        .build()));
+                showAll(stub.snapshot(
+                        Versao.newBuilder().setVersao(request.version(0)).build()));
         }
         return ExitCode.OK;
     }
@@ -179,24 +164,17 @@ record CounterClient(ProcessEnvironment here, StandardOutput stdout) {
 
     /// Returns a text in quotes and with escapes, as Rust shows it.
     static String quoted(String text) {
-        StringBuilder quoted = new StringBuilder("\"");
-        text.codePoints().forEach(c -> {
-            switch (c) {
-                case '"' -> quoted.append("\\\"");
-                case '\\' -> quoted.append("\\\\");
-                case '\n' -> quoted.append("\\n");
-                case '\r' -> quoted.append("\\r");
-                case '\t' -> quoted.append("\\t");
-                case 0 -> quoted.append("\\0");
-                default -> {
-                    if (Character.isISOControl(c)) {
-                        quoted.append("\\u{").append(Integer.toHexString(c)).append('}');
-                    } else {
-                        quoted.appendCodePoint(c);
-                    }
-                }
-            }
-        });
-        return quoted.append('"').toString();
+        return text.codePoints()
+                .mapToObj(c -> switch (c) {
+                    case '"' -> "\\\"";
+                    case '\\' -> "\\\\";
+                    case '\n' -> "\\n";
+                    case '\r' -> "\\r";
+                    case '\t' -> "\\t";
+                    case 0 -> "\\0";
+                    default ->
+                        Character.isISOControl(c) ? "\\u{" + Integer.toHexString(c) + "}" : Character.toString(c);
+                })
+                .collect(Collectors.joining("", "\"", "\""));
     }
 }

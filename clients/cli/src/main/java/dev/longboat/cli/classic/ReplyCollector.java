@@ -3,43 +3,34 @@ package dev.longboat.cli.classic;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// Collects the answers of a stream. Safe for concurrent use.
 ///
 /// @param <A> the type of an answer
 final class ReplyCollector<A> implements StreamObserver<A> {
     private final List<A> answers = new ArrayList<>();
-    private final CountDownLatch end = new CountDownLatch(1);
-    private volatile @Nullable Throwable failure;
+    private final CompletableFuture<List<A>> end = new CompletableFuture<>();
 
     /// Sends all requests and waits for all answers.
     ///
     /// @throws io.grpc.StatusRuntimeException if the call fails
-    static <Q, A> List<A> all(Function<StreamObserver<A>, StreamObserver<Q>> call, List<Q> requests) {
+    static <Q, A> Iterator<A> all(Function<StreamObserver<A>, StreamObserver<Q>> call, List<Q> requests) {
         ReplyCollector<A> collector = new ReplyCollector<>();
         StreamObserver<Q> out = call.apply(collector);
         requests.forEach(out::onNext);
         out.onCompleted();
-        return collector.await();
-    }
-
-    private List<A> await() {
         try {
-            end.await();
+            return collector.end.get().iterator();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw Status.CANCELLED.withDescription("interrompido").asRuntimeException();
-        }
-        Throwable failed = failure;
-        if (failed != null) {
-            throw Status.fromThrowable(failed).asRuntimeException();
-        }
-        synchronized (this) {
-            return List.copyOf(answers);
+        } catch (ExecutionException e) {
+            throw Status.fromThrowable(e).asRuntimeException();
         }
     }
 
@@ -50,12 +41,11 @@ final class ReplyCollector<A> implements StreamObserver<A> {
 
     @Override
     public void onError(Throwable thrown) {
-        failure = thrown;
-        end.countDown();
+        end.completeExceptionally(thrown);
     }
 
     @Override
-    public void onCompleted() {
-        end.countDown();
+    public synchronized void onCompleted() {
+        end.complete(List.copyOf(answers));
     }
 }

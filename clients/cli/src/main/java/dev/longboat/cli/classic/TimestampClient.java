@@ -102,15 +102,7 @@ record TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
             case "getall", "putall", "delall" -> expect(keys > 0, verb + " precisa de pelo menos uma chave", faults);
             default -> faults.add("operação desconhecida: " + verb + "; uma de " + String.join(", ", VERBS));
         }
-        switch (verb) {
-            case "put" -> expect(values == 1, "put precisa de exatamente um valor, não de " + values, faults);
-            case "putall" ->
-                expect(
-                        values == keys,
-                        "putall precisa de tantos valores como chaves: " + keys + ", não " + values,
-                        faults);
-            default -> expect(values == 0, verb + " não aceita valores", faults);
-        }
+        ClassicArguments.checkValues(verb, "put", "putall", keys, values, faults);
         switch (verb) {
             case "get" -> expect(versions <= 1, "get aceita no máximo uma versão, não " + versions, faults);
             case "getrange" -> expect(versions <= 2, "getrange aceita no máximo duas versões, não " + versions, faults);
@@ -131,13 +123,11 @@ record TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
             case "del" -> show(stub.del(request.key(0)));
             case "trim" -> show(stub.trim(request.key(0)));
             case "put" -> show(stub.put(request.pair(0)));
-            case "getrange" -> showAll(listed(stub.getRange(request.range())));
-            case "delrange" -> showAll(listed(stub.delRange(request.range())));
-            case "getall" ->
-                showAll(ReplyCollector.<KeyRequest, KeyValueVersionReply>all(streams::getAll, request.allKeys()));
-            case "delall" ->
-                showAll(ReplyCollector.<KeyRequest, KeyValueVersionReply>all(streams::delAll, request.allKeys()));
-            default -> showAll(ReplyCollector.<KeyValueRequest, PutReply>all(streams::putAll, request.allPairs()));
+            case "getrange" -> showAll(stub.getRange(request.range()));
+            case "delrange" -> showAll(stub.delRange(request.range()));
+            case "getall" -> showAll(ReplyCollector.all(streams::getAll, request.allKeys()));
+            case "delall" -> showAll(ReplyCollector.all(streams::delAll, request.allKeys()));
+            default -> showAll(ReplyCollector.all(streams::putAll, request.allPairs()));
         };
     }
 
@@ -151,20 +141,12 @@ record TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
             case "del" -> show(stub.del(request.key(0)));
             case "trim" -> show(stub.trim(request.key(0)));
             case "put" -> show(stub.put(request.pair(0)));
-            case "getrange" -> showAll(listed(stub.getRange(request.range())));
-            case "delrange" -> showAll(listed(stub.delRange(request.range())));
-            case "getall" ->
-                showAll(ReplyCollector.<KeyRequest, KeyValueVersionReply>all(streams::getAll, request.allKeys()));
-            case "delall" ->
-                showAll(ReplyCollector.<KeyRequest, KeyValueVersionReply>all(streams::delAll, request.allKeys()));
-            default -> showAll(ReplyCollector.<KeyValueRequest, PutReply>all(streams::putAll, request.allPairs()));
+            case "getrange" -> showAll(stub.getRange(request.range()));
+            case "delrange" -> showAll(stub.delRange(request.range()));
+            case "getall" -> showAll(ReplyCollector.all(streams::getAll, request.allKeys()));
+            case "delall" -> showAll(ReplyCollector.all(streams::delAll, request.allKeys()));
+            default -> showAll(ReplyCollector.all(streams::putAll, request.allPairs()));
         };
-    }
-
-    private static <A> List<A> listed(Iterator<A> answers) {
-        List<A> all = new ArrayList<>();
-        answers.forEachRemaining(all::add);
-        return all;
     }
 
     private ExitCode show(MessageOrBuilder reply) throws IOException {
@@ -175,7 +157,9 @@ record TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
         return ExitCode.OK;
     }
 
-    private ExitCode showAll(List<? extends MessageOrBuilder> replies) throws IOException {
+    private ExitCode showAll(Iterator<? extends MessageOrBuilder> answers) throws IOException {
+        List<MessageOrBuilder> replies = new ArrayList<>();
+        answers.forEachRemaining(replies::add);
         if (replies.stream().anyMatch(TimestampClient::isUnreachable)) {
             return unreachable();
         }

@@ -2,7 +2,6 @@ package dev.longboat.cli.contexts;
 
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Holds the client's connection and reuses it for all lines of a shell. Confined to the main
@@ -11,11 +10,7 @@ public final class Connections implements AutoCloseable {
     private final Libraries libraries;
     private @Nullable Open open;
 
-    private record Open(Servers servers, ClientOptions options, LongboatClient client) {
-        boolean is(Servers otherServers, ClientOptions otherOptions) {
-            return Objects.equals(servers, otherServers) && Objects.equals(options, otherOptions);
-        }
-    }
+    private record Open(Servers servers, ClientOptions options, LongboatClient client) {}
 
     public Connections() {
         this(Libraries.onDemand());
@@ -34,7 +29,9 @@ public final class Connections implements AutoCloseable {
     /// the servers and the options are the same.
     public LongboatClient to(Servers servers, ClientOptions options) {
         Open known = open;
-        if (known == null || !known.is(servers, options)) {
+        if (known == null
+                || !known.servers().equals(servers)
+                || !known.options().equals(options)) {
             close();
             libraries.await();
             known = new Open(servers, options, LongboatClient.connectBriefly(servers.toString(), options));

@@ -106,11 +106,9 @@ record ContextFile(String current, List<LoginContext> contexts) {
         try (JsonGenerator yaml = new YAMLFactory().createGenerator(ObjectWriteContext.empty(), text)) {
             yaml.writeStartObject();
             yaml.writeStringProperty(CURRENT, current);
-            yaml.writeName(CONTEXTS);
-            yaml.writeStartObject();
+            yaml.writeObjectPropertyStart(CONTEXTS);
             for (LoginContext context : contexts) {
-                yaml.writeName(context.name());
-                yaml.writeStartObject();
+                yaml.writeObjectPropertyStart(context.name());
                 yaml.writeStringProperty(URL, new ServerUrl(context.user(), context.servers()).toString());
                 yaml.writeStringProperty(AUTHORITY, context.authority());
                 yaml.writeStringProperty(TOKEN, context.token());

@@ -83,13 +83,7 @@ public final class Contexts {
     }
 
     private static @Nullable Path file(Map<String, String> env) {
-        String config = env.getOrDefault("XDG_CONFIG_HOME", "");
-        String home = env.getOrDefault("HOME", "");
-        if (config.isEmpty() && home.isEmpty()) {
-            return null;
-        }
-        Path directory = config.isEmpty() ? Path.of(home, ".config") : Path.of(config);
-        return directory.resolve("longboat").resolve("contexts.yaml");
+        return Host.ownFile(env, "XDG_CONFIG_HOME", ".config", "contexts.yaml").orElse(null);
     }
 
     /// Returns all contexts in the order of their names.
@@ -105,7 +99,9 @@ public final class Contexts {
     ///
     /// @throws UsageException if there is none
     public LoginContext named(String name) {
-        return find(name).orElseThrow(() -> missing(name));
+        return find(name)
+                .orElseThrow(() -> new UsageException(
+                        "there is no context '%s'; lbclient context list shows all, lbclient login makes one", name));
     }
 
     /// Returns the context of a user that counts at all of these servers.
@@ -150,11 +146,6 @@ public final class Contexts {
     public void remove(String name) {
         all.remove(named(name).name());
         current = current.equals(name) ? "" : current;
-    }
-
-    private static UsageException missing(String name) {
-        return new UsageException(
-                "there is no context '%s'; lbclient context list shows all, lbclient login makes one", name);
     }
 
     /// Writes the file. It appears whole or not at all, and only its owner can read it.

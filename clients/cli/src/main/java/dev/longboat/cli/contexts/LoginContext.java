@@ -25,7 +25,7 @@ public record LoginContext(String name, Servers servers, String authority, Strin
     }
 
     /// Returns whether the login named any of these servers.
-    boolean isForSomeOf(Servers others) {
+    public boolean isForSomeOf(Servers others) {
         return !Collections.disjoint(servers.all(), others.all());
     }
 

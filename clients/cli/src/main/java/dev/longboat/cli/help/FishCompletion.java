@@ -2,8 +2,8 @@ package dev.longboat.cli.help;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -16,23 +16,19 @@ public final class FishCompletion {
 
     /// Returns the script for a program: its verbs, then the options of each verb.
     public static String of(CommandSpec program) {
-        List<String> lines = new ArrayList<>();
-        lines.add("# Completion of " + program.name() + " for fish.");
-        lines.add("complete -c " + program.name() + " -f");
-        program.subcommands()
-                .forEach((name, command) -> lines.add("complete -c " + program.name() + " -n __fish_use_subcommand -a "
-                        + name + description(command)));
-        program.subcommands()
-                .forEach((name, command) -> command.getCommandSpec()
-                        .options()
-                        .forEach(option ->
-                                lines.add("complete -c " + program.name() + " -n '__fish_seen_subcommand_from " + name
-                                        + "'" + names(option) + values(option) + described(option.description()))));
-        return lines.stream().collect(Collectors.joining("\n", "", "\n"));
-    }
-
-    private static String description(CommandLine command) {
-        return described(command.getCommandSpec().usageMessage().description());
+        String complete = "complete -c " + program.name();
+        List<String> lines =
+                new ArrayList<>(List.of("# Completion of " + program.name() + " for fish.", complete + " -f"));
+        Map<String, CommandLine> verbs = program.subcommands();
+        verbs.forEach((name, verb) -> lines.add(complete + " -n __fish_use_subcommand -a " + name
+                + described(verb.getCommandSpec().usageMessage().description())));
+        verbs.forEach((name, verb) -> {
+            for (OptionSpec option : verb.getCommandSpec().options()) {
+                lines.add(complete + " -n '__fish_seen_subcommand_from " + name + "'" + names(option) + values(option)
+                        + described(option.description()));
+            }
+        });
+        return String.join("\n", lines) + "\n";
     }
 
     private static String described(String[] text) {
@@ -52,9 +48,7 @@ public final class FishCompletion {
             return "";
         }
         if (option.completionCandidates() != null) {
-            List<String> candidates = new ArrayList<>();
-            option.completionCandidates().forEach(candidates::add);
-            return " -r -a " + quoted(String.join(" ", candidates));
+            return " -r -a " + quoted(String.join(" ", option.completionCandidates()));
         }
         return FILE_LABELS.contains(option.paramLabel()) ? " -r -F" : " -r";
     }

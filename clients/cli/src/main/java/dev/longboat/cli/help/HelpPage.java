@@ -46,17 +46,11 @@ public final class HelpPage {
     private static final List<String> EXAMPLES = List.of(
             "lbclient set user/7 Ada", "lbclient get user/7", "lbclient getprefix user/", "lbclient history user/7");
 
-    private final CommandLine line;
-    private final String hint;
+    private HelpPage() {}
 
-    private HelpPage(CommandLine line, String hint) {
-        this.line = line;
-        this.hint = hint;
-    }
-
-    /// Returns the help page of a command. This changes the command's grammar, so it cannot be used
+    /// Prints the help page of a command. This changes the command's grammar, so it cannot be used
     /// for anything else afterwards.
-    public static HelpPage of(CommandLine line, List<VerbGroup> groups, Words words, boolean all) {
+    public static void print(CommandLine line, List<VerbGroup> groups, Words words, boolean all) {
         CommandSpec spec = line.getCommandSpec();
         if (words.language() != Language.en) {
             HelpTexts.translate(spec.root().commandLine(), words::translated);
@@ -69,7 +63,8 @@ public final class HelpPage {
         if (all) {
             spec.usageMessage()
                     .sectionKeys(Stream.concat(OWN.stream(), CODES.stream()).toList());
-            return new HelpPage(line, "");
+            line.usage(line.getOut());
+            return;
         }
         spec.usageMessage().sectionKeys(OWN);
         if (spec.parent() == null) {
@@ -79,9 +74,11 @@ public final class HelpPage {
         List.copyOf(spec.options()).stream()
                 .filter(option -> common.contains(option.longestName()))
                 .forEach(spec::remove);
-        return new HelpPage(
-                line,
-                words.told("--help --all shows the options that every verb has, such as --port, and the exit codes."));
+        line.usage(line.getOut());
+        line.getOut().println();
+        line.getOut()
+                .println(words.told(
+                        "--help --all shows the options that every verb has, such as --port, and the exit codes."));
     }
 
     private static String examples(Help help, Words words) {
@@ -97,13 +94,5 @@ public final class HelpPage {
             text.append(help.commandList(verbs));
         }
         return text.toString();
-    }
-
-    public void print() {
-        line.usage(line.getOut());
-        if (!hint.isEmpty()) {
-            line.getOut().println();
-            line.getOut().println(hint);
-        }
     }
 }

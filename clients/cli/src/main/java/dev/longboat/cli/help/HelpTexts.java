@@ -1,7 +1,6 @@
 package dev.longboat.cli.help;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.ListResourceBundle;
 import java.util.Map;
 import java.util.ResourceBundle;
@@ -37,27 +36,19 @@ public final class HelpTexts {
         Map<String, String> codes = new LinkedHashMap<>(usage.exitCodeList());
         codes.replaceAll((_, meaning) -> said(meaning, translation));
         usage.exitCodeList(codes);
-        usage.description(lines(usage.description(), translation));
+        usage.description(
+                said(String.join("\n", usage.description()), translation).split("\n"));
         usage.footer(
                 Stream.of(usage.footer()).map(line -> footer(line, translation)).toArray(String[]::new));
-        for (ArgSpec arg : args(spec)) {
+        for (ArgSpec arg : spec.args()) {
             String text = said(String.join("\n", arg.description()), translation);
             arg.messages(new Messages(spec, "", bundle(arg.descriptionKey(), text)));
         }
         command.getSubcommands().values().forEach(verb -> translate(verb, translation));
     }
 
-    private static List<ArgSpec> args(CommandSpec spec) {
-        return Stream.concat(spec.options().stream(), spec.positionalParameters().stream())
-                .toList();
-    }
-
     private static String said(String text, UnaryOperator<String> translation) {
         return text.isEmpty() ? text : translation.apply(text);
-    }
-
-    private static String[] lines(String[] lines, UnaryOperator<String> translation) {
-        return said(String.join("\n", lines), translation).split("\n");
     }
 
     private static String footer(String line, UnaryOperator<String> translation) {

@@ -55,14 +55,11 @@ public final class SyntaxErrors {
     private static Phrase ofValue(ParameterException wrong) {
         ArgSpec place = wrong.getArgSpec();
         String value = wrong.getValue();
-        if (place == null || value == null) {
-            return Phrase.exactly(String.valueOf(wrong.getMessage()));
+        if (place != null && value != null && place.type().isEnum()) {
+            return UsageException.noneOf(name(place), place.type().getEnumConstants(), value)
+                    .phrase();
         }
-        Object[] known = place.type().getEnumConstants();
-        if (known != null) {
-            return UsageException.noneOf(name(place), known, value).phrase();
-        }
-        return NUMBERS.contains(place.type())
+        return place != null && value != null && NUMBERS.contains(place.type())
                 ? Phrase.of("%s: '%s' is not a whole number", name(place), value)
                 : Phrase.exactly(String.valueOf(wrong.getMessage()));
     }

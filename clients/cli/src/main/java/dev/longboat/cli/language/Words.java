@@ -55,12 +55,10 @@ public final class Words {
     }
 
     private Map<String, String> translations() {
-        Map<String, String> known = translations;
-        if (known == null) {
-            known = read(language + ".po");
-            translations = known;
+        if (translations == null) {
+            translations = read(language + ".po");
         }
-        return known;
+        return translations;
     }
 
     private static Map<String, String> read(String name) {

@@ -3,6 +3,7 @@ package dev.longboat.cli.output;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
+import dev.longboat.api.Note;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.client.ServerStat;
@@ -14,20 +15,20 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /// Writes answers as the original client of the basic interface did. Confined to the main thread.
-public record ClassicReport(StandardOutput stdout, ClassicWords words, ZoneId zone) implements Report {
+public record ClassicReport(StandardOutput stdout, ClassicWords words) implements Report {
     @Override
     public void written(KeyVersion version) throws IOException {
-        stdout.line(words.written);
+        stdout.line(words.written());
     }
 
     @Override
     public void found(KeyValue pair) throws IOException {
-        stdout.line(words.value + ShownText.block(pair.value()));
+        stdout.line(words.value() + ShownText.block(pair.value()));
     }
 
     @Override
     public void missing(Key key) throws IOException {
-        stdout.line(words.missing);
+        stdout.line(words.missing());
     }
 
     @Override
@@ -37,7 +38,7 @@ public record ClassicReport(StandardOutput stdout, ClassicWords words, ZoneId zo
 
     @Override
     public void count(long keys) throws IOException {
-        stdout.line(words.keys + keys);
+        stdout.line(words.keys() + keys);
     }
 
     /// The number of pairs comes first, so all pairs are collected as text before anything is
@@ -47,14 +48,14 @@ public record ClassicReport(StandardOutput stdout, ClassicWords words, ZoneId zo
         List<String> lines = new ArrayList<>();
         return new Rows() {
             @Override
-            public void row(KeyValue pair) {
+            public void row(KeyValue pair, Note note) {
                 String value = keysOnly ? "" : ": " + ShownText.block(pair.value());
                 lines.add("  - " + ShownText.of(pair.key()) + value);
             }
 
             @Override
             public void end() throws IOException {
-                stdout.line(lines.isEmpty() ? words.noPairs : words.pairs.formatted(lines.size()));
+                stdout.line(lines.isEmpty() ? words.noPairs() : words.pairs().formatted(lines.size()));
                 for (String line : lines) {
                     stdout.line(line);
                 }
@@ -63,12 +64,14 @@ public record ClassicReport(StandardOutput stdout, ClassicWords words, ZoneId zo
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
+    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits, ZoneId zone)
+            throws IOException {
         ServerStat.Totals totals = stat.totals();
-        stdout.line(words.statistics);
-        stdout.line(words.keys + stat.keys());
-        stdout.line(words.requests + (totals.sets() + totals.gets() + totals.prefixes()));
-        stdout.line(words.started + StatFields.startTime(stat, zone));
+        stdout.line(words.statistics());
+        stdout.line(words.keys() + stat.keys());
+        stdout.line(words.requests() + (totals.sets() + totals.gets() + totals.prefixes()));
+        stdout.line(
+                words.started() + Facts.LOCAL_SECONDS.format(stat.startTime().atZone(zone)));
     }
 
     @Override
@@ -87,15 +90,10 @@ public record ClassicReport(StandardOutput stdout, ClassicWords words, ZoneId zo
         }
     }
 
-    @Override
-    public void more(Records records) throws IOException {
-        records(new Facts(), records);
-    }
-
     /// The classic client had no such verbs, so their names are written as they are.
     @Override
     public void facts(Facts facts) throws IOException {
-        for (StatFields.Field field : facts.fields()) {
+        for (Facts.Field field : facts.fields()) {
             stdout.line(field.name() + ": " + field.value());
         }
     }

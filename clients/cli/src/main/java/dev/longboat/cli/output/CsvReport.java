@@ -5,12 +5,9 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Note;
-import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.cli.process.ProcessEnvironment;
-import dev.longboat.client.ServerStat;
-import dev.longboat.client.SurveyCalls.WaitingRule;
 import dev.longboat.formats.CsvWriter;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -65,13 +62,12 @@ public final class CsvReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
-        fields(StatFields.of(stat, rules, waits, here.zone()));
-    }
-
-    @Override
     public void facts(Facts facts) throws IOException {
-        fields(facts.fields());
+        table(
+                List.of("name", "value"),
+                facts.fields().stream()
+                        .map(field -> List.of(field.name(), field.value()))
+                        .toList());
     }
 
     /// Writes only the rows, without the facts in `head`. A column with bytes that are not UTF-8
@@ -122,14 +118,6 @@ public final class CsvReport implements Report {
         }
     }
 
-    private void fields(List<StatFields.Field> fields) throws IOException {
-        table(
-                List.of("name", "value"),
-                fields.stream()
-                        .map(field -> List.of(field.name(), field.value()))
-                        .toList());
-    }
-
     /// Writes a line for each pair. In a history, a delete has no version, so those cells are
     /// empty. Who wrote it, and why, comes last.
     @Override
@@ -139,59 +127,39 @@ public final class CsvReport implements Report {
             case LONG -> AUTHOR;
             case NOTED -> joined(AUTHOR, List.of("on_behalf_of", "message"));
         };
-        CsvWriter table = growing(joined(keysOnly ? VERSION : joined(VERSION, VALUE), details));
+        CsvWriter table = growing(joined(VERSION, keysOnly ? List.of() : VALUE, details));
         return new Rows() {
-            @Override
-            public void row(KeyValue pair) throws IOException {
-                row(pair, Note.NONE);
-            }
 
             @Override
             public void row(KeyValue pair, Note note) throws IOException {
-                List<Object> cells = cells(pair.version());
-                write(
-                        keysOnly ? cells : joined(cells, cells(pair)),
-                        pair.version().author(),
-                        note);
+                write(cells(pair, keysOnly), pair.version().author(), note);
             }
 
             private void write(List<Object> cells, String author, Note note) throws IOException {
-                line(
-                        table,
-                        joined(
-                                cells,
-                                List.of(author, note.onBehalfOf(), note.message())
-                                        .subList(0, details.size())));
+                List<String> all = List.of(author, note.onBehalfOf(), note.message());
+                line(table, joined(cells, all.subList(0, details.size())));
             }
 
             @Override
             public void ended(KeyEvent.Deleted ended, Note note) throws IOException {
-                List<Object> cells = deletion(ended.key(), ended.revision(), ended.ordinal(), ended.stampMs());
-                write(keysOnly ? cells : joined(cells, List.of("", "")), ended.author(), note);
+                write(cells(ended, keysOnly), ended.author(), note);
             }
-
-            @Override
-            public void end() {}
         };
     }
 
     @Override
     public void change(WatchEvent event, boolean keysOnly) throws IOException {
-        List<String> head = joined(List.of("event", "at_revision"), VERSION);
-        CsvWriter table = growing(joined(keysOnly ? head : joined(head, VALUE), AUTHOR));
+        CsvWriter table =
+                growing(joined(List.of("event", "at_revision"), VERSION, keysOnly ? List.of() : VALUE, AUTHOR));
         switch (event) {
             case WatchEvent.Put put -> {
-                List<Object> cells =
-                        joined(List.of("put", put.revision()), cells(put.now().version()));
-                List<Object> whole = keysOnly ? cells : joined(cells, cells(put.now()));
-                line(table, joined(whole, List.of(put.now().version().author())));
+                List<String> author = List.of(put.now().version().author());
+                line(table, joined(List.of("put", put.revision()), cells(put.now(), keysOnly), author));
             }
-            case WatchEvent.Deleted gone -> {
-                List<Object> cells = joined(
-                        List.of("deleted", gone.revision()),
-                        deletion(gone.key(), gone.revision(), gone.ordinal(), gone.stampMs()));
-                List<Object> whole = keysOnly ? cells : joined(cells, List.of("", ""));
-                line(table, joined(whole, List.of(gone.author())));
+            case WatchEvent.Deleted it -> {
+                KeyEvent.Deleted ended =
+                        new KeyEvent.Deleted(it.key(), it.revision(), it.ordinal(), it.stampMs(), it.author());
+                line(table, joined(List.of("deleted", it.revision()), cells(ended, keysOnly), List.of(it.author())));
             }
         }
     }
@@ -208,16 +176,20 @@ public final class CsvReport implements Report {
                         version.valueBytes()));
     }
 
-    private static List<Object> deletion(Key key, long revision, long ordinal, long stampMs) {
-        return joined(cells(key), List.of(revision, "", "", ordinal, stampMs, ""));
+    private static List<Object> cells(KeyEvent.Deleted ended, boolean keysOnly) {
+        List<Object> version = List.of(ended.revision(), "", "", ended.ordinal(), ended.stampMs(), "");
+        return joined(cells(ended.key()), version, keysOnly ? List.of() : List.of("", ""));
+    }
+
+    private static List<Object> cells(KeyValue pair, boolean keysOnly) {
+        return joined(cells(pair.version()), keysOnly ? List.of() : cells(pair.value()));
     }
 
     private static List<Object> cells(Key key) {
         return key.isText() ? List.of(key.text(), "") : List.of("", base64(key.bytes()));
     }
 
-    private static List<Object> cells(KeyValue pair) {
-        Value value = pair.value();
+    private static List<Object> cells(Value value) {
         return value.isText() ? List.of(value.text(), "") : List.of("", base64(value.bytes()));
     }
 
@@ -225,9 +197,12 @@ public final class CsvReport implements Report {
         return Base64.getEncoder().encodeToString(bytes);
     }
 
-    private static <T> List<T> joined(List<? extends T> first, List<? extends T> second) {
-        List<T> all = new ArrayList<>(first);
-        all.addAll(second);
+    @SafeVarargs
+    private static <T> List<T> joined(List<? extends T>... parts) {
+        List<T> all = new ArrayList<>();
+        for (List<? extends T> part : parts) {
+            all.addAll(part);
+        }
         return all;
     }
 

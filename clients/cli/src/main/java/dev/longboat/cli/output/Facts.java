@@ -4,13 +4,23 @@ import dev.longboat.cli.language.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The result of an administrative verb: named facts, in order. Confined to the main thread.
 public final class Facts {
-    private final List<StatFields.Field> fields = new ArrayList<>();
+    static final DateTimeFormatter LOCAL_SECONDS = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
+
+    private final List<Field> fields = new ArrayList<>();
     private boolean listsDamage;
+
+    /// A named value.
+    ///
+    /// @param name  in snake case
+    /// @param value what programs read: a Long, a Boolean or a String
+    /// @param shown what people read
+    record Field(String name, Object value, Phrase shown) {}
 
     /// Returns facts of a verb that looks for damage. Programs get a list of it, even an empty one.
     public static Facts listingDamage() {
@@ -23,36 +33,35 @@ public final class Facts {
         return listsDamage;
     }
 
-    public Facts text(String name, String value) {
-        fields.add(StatFields.text(name, value));
+    Facts add(Field field) {
+        fields.add(field);
         return this;
+    }
+
+    public Facts text(String name, String value) {
+        return add(new Field(name, value, Phrase.exactly(ShownText.of(value))));
     }
 
     /// Adds a text that the program translates. Programs that read the output get it in English.
     public Facts said(String name, Phrase phrase) {
-        fields.add(new StatFields.Field(name, phrase.toString(), phrase));
-        return this;
+        return add(new Field(name, phrase.toString(), phrase));
     }
 
     /// Adds a truth value. Tables show it as yes or no, and programs read `true` or `false`.
     public Facts flag(String name, boolean value) {
-        fields.add(new StatFields.Field(name, value, value ? Phrase.of("yes") : Phrase.of("no")));
-        return this;
+        return add(new Field(name, value, value ? Phrase.of("yes") : Phrase.of("no")));
     }
 
     /// Adds a duration. Programs read it as a number of milliseconds.
     ///
     /// @param name must end in `_ms`
     public Facts milliseconds(String name, Duration time) {
-        fields.add(StatFields.milliseconds(name, time));
-        return this;
+        return add(new Field(name, time.toMillis(), Phrase.exactly(StatFields.shown(time))));
     }
 
     /// Adds a moment. People read it in their time zone, and programs as ISO 8601 in UTC.
     public Facts instant(String name, Instant time, ZoneId zone) {
-        fields.add(new StatFields.Field(
-                name, time.toString(), Phrase.exactly(StatFields.LOCAL_SECONDS.format(time.atZone(zone)))));
-        return this;
+        return add(new Field(name, time.toString(), Phrase.exactly(LOCAL_SECONDS.format(time.atZone(zone)))));
     }
 
     /// Adds the revision of a change. If it is 0, nothing changed, and nothing is added: a script
@@ -62,16 +71,16 @@ public final class Facts {
     }
 
     public Facts number(String name, long value) {
-        fields.add(StatFields.number(name, value));
-        return this;
+        return add(new Field(name, value, Phrase.exactly(value)));
     }
 
+    /// Adds a number of bytes. A negative number means that it is unknown.
     public Facts bytes(String name, long value) {
-        fields.add(StatFields.bytes(name, value));
-        return this;
+        String shown = value < 1024 ? value + " B" : value + " B (" + ByteCount.of(value) + ")";
+        return add(new Field(name, value, value < 0 ? Phrase.of("unknown") : Phrase.exactly(shown)));
     }
 
-    List<StatFields.Field> fields() {
+    List<Field> fields() {
         return List.copyOf(fields);
     }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Predicate;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
 import tools.jackson.core.StreamWriteFeature;
@@ -31,15 +32,13 @@ public final class JsonReport implements Report {
     private static final String BASE64 = "_base64";
 
     private final StandardOutput stdout;
-    private final ZoneId zone;
     private final Listing listing;
 
     /// Whether a list has begun, and has an element.
     private boolean isListing;
 
-    public JsonReport(StandardOutput stdout, ZoneId zone, Listing listing) {
+    public JsonReport(StandardOutput stdout, Listing listing) {
         this.stdout = stdout;
-        this.zone = zone;
         this.listing = listing;
     }
 
@@ -102,7 +101,8 @@ public final class JsonReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
+    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits, ZoneId zone)
+            throws IOException {
         Records rows = new Records("retention_for", "prefix", "age_ms", "oldest_revision");
         rules.forEach(it ->
                 rows.row(it.prefix(), it.age().<Object>map(Duration::toMillis).orElse(""), it.oldestRevision()));
@@ -110,7 +110,7 @@ public final class JsonReport implements Report {
         waits.forEach(it ->
                 waiting.row(it.prefix(), it.compactedRevision(), it.until().toString()));
         document(json -> {
-            fields(json, StatFields.of(stat, List.of(), List.of(), zone));
+            fields(json, StatFields.of(stat, List.of(), List.of(), zone).fields());
             if (!rules.isEmpty()) {
                 list(json, rows);
             }
@@ -122,29 +122,22 @@ public final class JsonReport implements Report {
 
     @Override
     public void facts(Facts facts) throws IOException {
-        if (!facts.listsDamage()) {
-            document(json -> fields(json, facts.fields()));
-            return;
-        }
+        Predicate<Facts.Field> isListed =
+                field -> facts.listsDamage() && field.name().equals(DAMAGE);
         document(json -> {
-            fields(
-                    json,
-                    facts.fields().stream()
-                            .filter(field -> !field.name().equals(DAMAGE))
-                            .toList());
-            json.writeName(DAMAGE);
-            json.writeStartArray();
-            for (StatFields.Field field : facts.fields()) {
-                if (field.name().equals(DAMAGE)) {
-                    json.writeString(field.value().toString());
-                }
+            fields(json, facts.fields().stream().filter(isListed.negate()).toList());
+            if (facts.listsDamage()) {
+                json.writeArrayPropertyStart(DAMAGE);
+                facts.fields().stream()
+                        .filter(isListed)
+                        .forEach(field -> json.writeString(field.value().toString()));
+                json.writeEndArray();
             }
-            json.writeEndArray();
         });
     }
 
-    private static void fields(JsonGenerator json, List<StatFields.Field> fields) {
-        for (StatFields.Field field : fields) {
+    private static void fields(JsonGenerator json, List<Facts.Field> fields) {
+        for (Facts.Field field : fields) {
             switch (field.value()) {
                 case Long number -> json.writeNumberProperty(field.name(), number);
                 case Boolean truth -> json.writeBooleanProperty(field.name(), truth);
@@ -197,8 +190,7 @@ public final class JsonReport implements Report {
     }
 
     private static void list(JsonGenerator json, Records records) {
-        json.writeName(records.name());
-        json.writeStartArray();
+        json.writeArrayPropertyStart(records.name());
         for (List<Object> row : records.rows()) {
             json.writeStartObject();
             cells(json, records.columns(), row);
@@ -235,10 +227,6 @@ public final class JsonReport implements Report {
     @Override
     public Rows rows(boolean keysOnly, Detail detail) {
         return new Rows() {
-            @Override
-            public void row(KeyValue pair) throws IOException {
-                row(pair, Note.NONE);
-            }
 
             @Override
             public void row(KeyValue pair, Note note) throws IOException {
@@ -292,8 +280,7 @@ public final class JsonReport implements Report {
                 }
             }
             if (event.previous().isPresent()) {
-                json.writeName("previous");
-                json.writeStartObject();
+                json.writeObjectPropertyStart("previous");
                 pair(json, event.previous().get(), keysOnly);
                 json.writeEndObject();
             }
@@ -311,8 +298,7 @@ public final class JsonReport implements Report {
         if (value.isText()) {
             json.writeStringProperty(name, value.text());
         } else {
-            json.writeName(name + BASE64);
-            json.writeBinary(value.bytes());
+            json.writeBinaryProperty(name + BASE64, value.bytes());
         }
     }
 
@@ -320,8 +306,7 @@ public final class JsonReport implements Report {
         if (key.isText()) {
             json.writeStringProperty(name, key.text());
         } else {
-            json.writeName(name + BASE64);
-            json.writeBinary(key.bytes());
+            json.writeBinaryProperty(name + BASE64, key.bytes());
         }
     }
 

@@ -15,13 +15,9 @@ public final class ProgressLine implements Progress, AutoCloseable {
     private final Words words;
     private long shownBytes;
 
-    private ProgressLine(PrintStream err, Words words) {
-        this.err = err;
-        this.words = words;
-    }
-
-    public static ProgressLine on(ProcessEnvironment here) {
-        return new ProgressLine(here.err(), here.words());
+    public ProgressLine(ProcessEnvironment here) {
+        this.err = here.err();
+        this.words = here.words();
     }
 
     @Override

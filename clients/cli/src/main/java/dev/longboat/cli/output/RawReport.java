@@ -5,18 +5,13 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Note;
-import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Value;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.cli.language.Phrase;
-import dev.longboat.client.ServerStat;
-import dev.longboat.client.SurveyCalls.WaitingRule;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 
 /// Writes keys and values as plain bytes, for pipes and files. Confined to the main thread.
 ///
@@ -24,7 +19,7 @@ import java.util.function.Supplier;
 /// take for several, or split in the wrong place.
 ///
 /// @param endsWithNul whether a zero byte ends each row, in place of a line feed
-public record RawReport(StandardOutput stdout, Supplier<ZoneId> zone, boolean endsWithNul) implements Report {
+public record RawReport(StandardOutput stdout, boolean endsWithNul) implements Report {
     @Override
     public void written(KeyVersion version) throws IOException {
         stdout.line(Long.toString(version.revision()));
@@ -45,7 +40,7 @@ public record RawReport(StandardOutput stdout, Supplier<ZoneId> zone, boolean en
     public Rows rows(boolean keysOnly, Detail detail) {
         return new Rows() {
             @Override
-            public void row(KeyValue pair) throws IOException {
+            public void row(KeyValue pair, Note note) throws IOException {
                 write(keysOnly ? List.of(pair.key()) : List.of(pair.key(), pair.value()), keysOnly ? 1 : 2);
             }
 
@@ -53,9 +48,6 @@ public record RawReport(StandardOutput stdout, Supplier<ZoneId> zone, boolean en
             public void ended(KeyEvent.Deleted ended, Note note) throws IOException {
                 write(List.of(ended.key()), keysOnly ? 1 : 2);
             }
-
-            @Override
-            public void end() {}
         };
     }
 
@@ -107,13 +99,10 @@ public record RawReport(StandardOutput stdout, Supplier<ZoneId> zone, boolean en
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
-        fields(StatFields.of(stat, rules, waits, zone.get()));
-    }
-
-    @Override
     public void facts(Facts facts) throws IOException {
-        fields(facts.fields());
+        for (Facts.Field field : facts.fields()) {
+            stdout.line(field.name() + "=" + field.value());
+        }
     }
 
     /// Writes only the rows, with tabs between the cells. If there are no rows, writes the facts in
@@ -121,21 +110,10 @@ public record RawReport(StandardOutput stdout, Supplier<ZoneId> zone, boolean en
     @Override
     public void records(Facts head, Records records) throws IOException {
         if (records.rows().isEmpty()) {
-            fields(head.fields());
+            facts(head);
         }
         for (List<Object> row : records.rows()) {
             write(row, row.size());
-        }
-    }
-
-    @Override
-    public void more(Records records) throws IOException {
-        records(new Facts(), records);
-    }
-
-    private void fields(List<StatFields.Field> fields) throws IOException {
-        for (StatFields.Field field : fields) {
-            stdout.line(field.name() + "=" + field.value());
         }
     }
 }

@@ -31,6 +31,11 @@ public final class Records {
         return this;
     }
 
+    /// Adds a row of as many of these cells as the table has columns.
+    public void rowOfFirst(Object... cells) {
+        rows.add(List.of(cells).subList(0, columns.size()));
+    }
+
     /// Names the columns for keys and values, for a format that needs a second column for bytes
     /// before it has seen all pages.
     public Records withBytesIn(String... names) {

@@ -11,6 +11,7 @@ import dev.longboat.api.WatchEvent;
 import dev.longboat.client.ServerStat;
 import dev.longboat.client.SurveyCalls.WaitingRule;
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.List;
 
 /// Writes answers to standard output in one of the formats. Confined to the main thread.
@@ -55,10 +56,18 @@ public sealed interface Report permits TableReport, JsonReport, CsvReport, RawRe
     void count(long keys) throws IOException;
 
     /// Writes the server's version and statistics.
-    void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException;
+    default void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits, ZoneId zone)
+            throws IOException {
+        facts(StatFields.of(stat, rules, waits, zone));
+    }
 
     /// Writes the result of an administrative verb.
     void facts(Facts facts) throws IOException;
+
+    /// Writes a table.
+    default void records(Records records) throws IOException {
+        records(new Facts(), records);
+    }
 
     /// Writes a table and the facts about the whole of it.
     ///
@@ -72,7 +81,9 @@ public sealed interface Report permits TableReport, JsonReport, CsvReport, RawRe
 
     /// Writes more rows of a table that grows for as long as the user looks at it. Programs get a
     /// line for each row.
-    void more(Records records) throws IOException;
+    default void more(Records records) throws IOException {
+        records(records);
+    }
 
     /// Writes the next rows of a table that may be too long for memory. Unlike [#more], it ends, so
     /// programs get one document.
@@ -88,17 +99,17 @@ public sealed interface Report permits TableReport, JsonReport, CsvReport, RawRe
     /// A list of pairs, which are written while they arrive.
     interface Rows {
         /// Writes the next pair.
-        void row(KeyValue pair) throws IOException;
+        default void row(KeyValue pair) throws IOException {
+            row(pair, Note.NONE);
+        }
 
         /// Writes a version of a key's history, with the note of its change.
-        default void row(KeyValue pair, Note note) throws IOException {
-            row(pair);
-        }
+        void row(KeyValue pair, Note note) throws IOException;
 
         /// Writes a delete. Only a key's history has them.
         default void ended(KeyEvent.Deleted ended, Note note) throws IOException {}
 
         /// Ends the list.
-        void end() throws IOException;
+        default void end() throws IOException {}
     }
 }

@@ -5,12 +5,9 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Note;
-import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.WatchEvent;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
-import dev.longboat.client.ServerStat;
-import dev.longboat.client.SurveyCalls.WaitingRule;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -98,18 +95,21 @@ public final class TableReport implements Report {
     }
 
     @Override
-    public void stat(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits) throws IOException {
-        fields(StatFields.of(stat, rules, waits, zone.get()));
-    }
-
-    @Override
     public void facts(Facts facts) throws IOException {
-        fields(facts.fields());
+        List<Facts.Field> fields = facts.fields();
+        int width = fields.stream()
+                .mapToInt(field -> label(field.name()).length())
+                .max()
+                .orElse(0);
+        for (Facts.Field field : fields) {
+            stdout.line(
+                    (Columns.padded(label(field.name()), width) + "  " + words.told(field.shown())).stripTrailing());
+        }
     }
 
     @Override
     public void records(Facts head, Records records) throws IOException {
-        fields(head.fields());
+        facts(head);
         if (!records.rows().isEmpty()) {
             List<List<String>> lines = lines(records, true);
             write(lines, Columns.widths(lines));
@@ -170,11 +170,15 @@ public final class TableReport implements Report {
     }
 
     private String local(Instant time) {
-        return StatFields.LOCAL_SECONDS.format(time.atZone(zone.get()));
+        return Facts.LOCAL_SECONDS.format(time.atZone(zone.get()));
+    }
+
+    private String label(String name) {
+        return words.translated(name.replace("_ms", "").replace('_', ' '));
     }
 
     private String heading(String column) {
-        return words.translated(column.replace("_ms", "").replace('_', ' ')).toUpperCase(Locale.ROOT);
+        return label(column).toUpperCase(Locale.ROOT);
     }
 
     /// Changes are written as they come, so the columns cannot be aligned to all of them.
@@ -215,18 +219,6 @@ public final class TableReport implements Report {
                 : value.substring(0, value.offsetByCodePoints(0, VALUE_SHOWN_MAX)) + "…";
     }
 
-    private void fields(List<StatFields.Field> fields) throws IOException {
-        int width =
-                fields.stream().mapToInt(field -> label(field).length()).max().orElse(0);
-        for (StatFields.Field field : fields) {
-            stdout.line((Columns.padded(label(field), width) + "  " + words.told(field.shown())).stripTrailing());
-        }
-    }
-
-    private String label(StatFields.Field field) {
-        return words.translated(field.name().replace("_ms", "").replace('_', ' '));
-    }
-
     /// A table that keeps its first rows until the widths of the columns are known. It has a column
     /// for authors, persons or messages if one of those rows has any.
     private final class Table implements Rows {
@@ -242,13 +234,18 @@ public final class TableReport implements Report {
         }
 
         @Override
-        public void row(KeyValue pair) throws IOException {
-            row(pair, Note.NONE);
-        }
-
-        @Override
         public void row(KeyValue pair, Note note) throws IOException {
-            take(cells(pair, note));
+            KeyVersion version = pair.version();
+            List<String> cells = new ArrayList<>();
+            cells.add(ShownText.of(pair.key()));
+            cells.add(Long.toString(version.revision()));
+            cells.add(Long.toString(version.version()));
+            cells.add(Long.toString(version.valueBytes()));
+            detail(cells, version.stampMs(), version.author(), note);
+            if (!keysOnly) {
+                cells.add(shown(pair));
+            }
+            take(cells);
         }
 
         @Override
@@ -299,20 +296,6 @@ public final class TableReport implements Report {
             if (widths.length == 0 && !measured.isEmpty()) {
                 writeMeasured();
             }
-        }
-
-        private List<String> cells(KeyValue pair, Note note) {
-            KeyVersion version = pair.version();
-            List<String> cells = new ArrayList<>();
-            cells.add(ShownText.of(pair.key()));
-            cells.add(Long.toString(version.revision()));
-            cells.add(Long.toString(version.version()));
-            cells.add(Long.toString(version.valueBytes()));
-            detail(cells, version.stampMs(), version.author(), note);
-            if (!keysOnly) {
-                cells.add(shown(pair));
-            }
-            return cells;
         }
 
         private void narrow(List<String> cells) {

@@ -62,11 +62,10 @@ public record ValueView(boolean byType, boolean colours) {
     private String indented(String text) {
         JsonFactory json = new JsonFactory();
         StringWriter written = new StringWriter();
-        PrettyPrinter lines = new Lines(colours);
         ObjectWriteContext style = new ObjectWriteContext.Base() {
             @Override
             public PrettyPrinter getPrettyPrinter() {
-                return lines;
+                return new Lines(colours);
             }
         };
         try (JsonParser from = json.createParser(ObjectReadContext.empty(), text);
@@ -74,8 +73,12 @@ public record ValueView(boolean byType, boolean colours) {
             int depth = 0;
             for (JsonToken token = from.nextToken(); token != null; token = from.nextToken()) {
                 depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-                if (!copy(token, from, to)) {
+                if (token.isNumeric()) {
+                    to.writeNumber(from.getString());
+                } else if (hasInvisible(token, from)) {
                     return "";
+                } else {
+                    to.copyCurrentEvent(from);
                 }
                 if (depth == 0) {
                     break;
@@ -90,22 +93,11 @@ public record ValueView(boolean byType, boolean colours) {
         return written.toString();
     }
 
-    /// Copies one token.
-    ///
-    /// @return false if the token contains invisible characters. The generator would write them as
-    ///     they are, because it escapes only the first 32 characters
-    private static boolean copy(JsonToken token, JsonParser from, JsonGenerator to) {
-        switch (token) {
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> to.writeNumber(from.getString());
-            case VALUE_STRING, PROPERTY_NAME -> {
-                if (from.getString().codePoints().anyMatch(c -> c >= 0x7f && !ShownText.isShown(c))) {
-                    return false;
-                }
-                to.copyCurrentEvent(from);
-            }
-            default -> to.copyCurrentEvent(from);
-        }
-        return true;
+    /// The generator would write invisible characters as they are, because it escapes only the
+    /// first 32 characters.
+    private static boolean hasInvisible(JsonToken token, JsonParser from) {
+        return (token == JsonToken.VALUE_STRING || token == JsonToken.PROPERTY_NAME)
+                && from.getString().codePoints().anyMatch(c -> c >= 0x7f && !ShownText.isShown(c));
     }
 
     /// Puts each entry on a line of its own and colours the names. Confined to one document.

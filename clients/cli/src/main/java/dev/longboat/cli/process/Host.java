@@ -37,6 +37,17 @@ public sealed class Host permits WindowsHost {
         return Chosen.HERE;
     }
 
+    /// Returns a file of this program in the directory that a variable of XDG names, or else in its
+    /// usual place below HOME. Empty if neither is set.
+    public static Optional<Path> ownFile(Map<String, String> env, String variable, String usual, String name) {
+        String named = env.getOrDefault(variable, "");
+        String home = env.getOrDefault("HOME", "");
+        if (named.isEmpty() && home.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(named.isEmpty() ? Path.of(home, usual, "longboat", name) : Path.of(named, "longboat", name));
+    }
+
     /// Returns the arguments exactly as they were typed.
     ///
     /// @throws UsageException if one of them is not text

@@ -6,6 +6,7 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.Value;
 import dev.longboat.cli.contexts.Target;
+import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.ProgressLine;
@@ -13,6 +14,7 @@ import dev.longboat.cli.output.Report;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StandardOutput;
 import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.source.Backup;
@@ -23,6 +25,7 @@ import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Progress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -125,6 +128,10 @@ public record Call(
         return GivenKeys.between(bytes(from), bytes(to));
     }
 
+    public Path path(String argument) {
+        return new PathConverter(here.env()).convert(argument);
+    }
+
     public Value value(String argument) {
         return Value.wrap(bytes(argument));
     }
@@ -138,16 +145,34 @@ public record Call(
         here.say(english, arguments);
     }
 
+    public void say(Phrase phrase) {
+        here.say(phrase);
+    }
+
+    /// Says why a verb ends, and returns its exit code.
+    public ExitCode fail(ExitCode code, String english, Object... arguments) {
+        say(english, arguments);
+        return code;
+    }
+
+    /// Returns whether the output is a table, for people.
+    public boolean isTable() {
+        return format == OutputFormat.table;
+    }
+
+    public boolean isJson() {
+        return format == OutputFormat.json || format == OutputFormat.ndjson;
+    }
+
     /// Returns the words for standard output: those of the user's language in a table, and English
     /// in formats that programs read.
     public Words words() {
-        return format == OutputFormat.table ? here.words() : Words.ENGLISH;
+        return isTable() ? here.words() : Words.ENGLISH;
     }
 
     /// Reports that a key does not exist, and returns the exit code for it.
     public ExitCode notFound(Key key) {
-        say("not found: %s", ShownText.of(key));
-        return ExitCode.NOT_FOUND;
+        return fail(ExitCode.NOT_FOUND, "not found: %s", ShownText.of(key));
     }
 
     /// Reports that a key existed at the time asked for, but its version of that time has been
@@ -166,7 +191,7 @@ public record Call(
         if (!here.errIsTerminal()) {
             return streaming.run(Progress.SILENT);
         }
-        try (ProgressLine line = ProgressLine.on(here)) {
+        try (ProgressLine line = new ProgressLine(here)) {
             return streaming.run(line);
         }
     }

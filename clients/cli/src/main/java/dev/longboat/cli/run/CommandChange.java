@@ -1,13 +1,15 @@
 package dev.longboat.cli.run;
 
+import dev.longboat.api.Commit;
 import dev.longboat.api.Note;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.ShutdownGuard;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.concurrent.ChangeScope;
+import java.io.IOException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Makes one change of all that a command writes, and tells what undoes it. Confined to one thread
@@ -85,6 +87,13 @@ public final class CommandChange implements AutoCloseable {
         add(0, revision);
     }
 
+    /// Runs a commit as a [#part], and adds its revision if it has changed something.
+    public Commit commit(boolean isLast, Supplier<Commit> writing) {
+        Commit commit = part(isLast, writing::get);
+        add(commit.changed() ? commit.revision() : 0);
+        return commit;
+    }
+
     /// Like [#add(long)], for a change whose number the server has told, unless that is 0.
     public void add(long change, long revision) {
         if (revision > last()) {
@@ -122,7 +131,7 @@ public final class CommandChange implements AutoCloseable {
         if (tookSeveral() && isJoined()) {
             facts.number("change", number);
         }
-        return call.format() == OutputFormat.table && tookSeveral() && isJoined() ? facts : list(facts);
+        return call.isTable() && tookSeveral() && isJoined() ? facts : list(facts);
     }
 
     /// Adds the spans of the revisions, if there are several.
@@ -138,6 +147,14 @@ public final class CommandChange implements AutoCloseable {
     public void sayHowToUndo(ProcessEnvironment here) {
         if (number > 0) {
             here.say("to undo it: lbclient undo %s", name());
+        }
+    }
+
+    /// Names a change that has taken several revisions, after the output.
+    public void sayHowToUndoSeveral(Call call) throws IOException {
+        if (tookSeveral()) {
+            call.stdout().flush();
+            sayHowToUndo(call.here());
         }
     }
 

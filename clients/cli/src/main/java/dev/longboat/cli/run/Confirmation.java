@@ -1,9 +1,10 @@
 package dev.longboat.cli.run;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.Host;
 import dev.longboat.cli.process.ProcessEnvironment;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,13 +22,9 @@ public final class Confirmation {
 
     /// Tells the user what is about to be done, and fails unless they agree.
     public static void require(Call call, Phrase summary) throws IOException {
-        if (!canBeAsked(call)) {
-            throw new UsageException("nothing was changed: there is no terminal to ask at, so confirm with --yes");
-        }
-        call.here().say(summary);
-        if (!isConfirmed(call, summary, Phrase.of("Go on? (yes/no) "))) {
-            throw new UsageException("not confirmed; nothing was changed");
-        }
+        refuseIf(!canBeAsked(call), "nothing was changed: there is no terminal to ask at, so confirm with --yes");
+        call.say(summary);
+        refuseIf(!isConfirmed(call, summary, Phrase.of("Go on? (yes/no) ")), "not confirmed; nothing was changed");
     }
 
     /// Returns whether the answer is yes, in English or in the user's language. It is no if the

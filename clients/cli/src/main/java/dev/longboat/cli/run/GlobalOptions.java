@@ -1,5 +1,7 @@
 package dev.longboat.cli.run;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.certs.CertificateFileException;
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -231,10 +234,9 @@ public final class GlobalOptions {
     }
 
     private Target findTarget() {
-        if (context != null && isNamed()) {
-            throw new UsageException(
-                    "--context already says which server; leave --url, --endpoint, --host and --port out");
-        }
+        refuseIf(
+                context != null && isNamed(),
+                "--context already says which server; leave --url, --endpoint, --host and --port out");
         Contexts contexts = Contexts.of(env);
         Servers servers = context != null ? contexts.named(context).servers() : servers(contexts);
         Optional<LoginContext> chosen = chosen(contexts, url(), servers);
@@ -261,9 +263,7 @@ public final class GlobalOptions {
     ///
     /// @param given the URL that the verb itself names
     public Target loginTarget(Optional<ServerUrl> given) {
-        if (given.isPresent() && isNamed()) {
-            throw new UsageException("the URL already says which server; leave the options for it out");
-        }
+        refuseIf(given.isPresent() && isNamed(), "the URL already says which server; leave the options for it out");
         Contexts contexts = Contexts.of(env);
         Servers servers = given.map(ServerUrl::servers).orElseGet(() -> servers(contexts));
         Optional<LoginContext> chosen = chosen(contexts, given.or(this::url), servers);
@@ -298,11 +298,7 @@ public final class GlobalOptions {
             return contexts.authority(chosen, servers);
         }
         try {
-            return String.join(
-                    "",
-                    Certificates.read(path(file)).stream()
-                            .map(Certificates::pem)
-                            .toList());
+            return Certificates.pemOfAll(Certificates.read(path(file)));
         } catch (CertificateFileException e) {
             throw new ContextException(Phrase.of("on this machine: %s", FileErrors.describe(e)));
         }
@@ -352,8 +348,7 @@ public final class GlobalOptions {
         if (host == null && port == null && envEndpoint != null) {
             return parse("LB_ENDPOINT", envEndpoint);
         }
-        String envHost = env("LB_HOST");
-        String someHost = host != null ? host : envHost != null ? envHost : "localhost";
+        String someHost = host != null ? host : Objects.requireNonNullElse(env("LB_HOST"), "localhost");
         String envPort = env("LB_PORT");
         int somePort = port != null
                 ? port("--port", Integer.toString(port))
@@ -444,22 +439,19 @@ public final class GlobalOptions {
     public @Nullable ClassicWords words(Language spoken) {
         Language named = lang != null ? lang : env("LB_LANG", Language.values());
         if (classic) {
-            return spoken == Language.es ? ClassicWords.es : ClassicWords.en;
+            return spoken == Language.es ? ClassicWords.SPANISH : ClassicWords.ENGLISH;
         }
-        return named == Language.es && output() == null ? ClassicWords.es : null;
+        return named == Language.es && output() == null ? ClassicWords.SPANISH : null;
     }
 
     private <E extends Enum<E>> @Nullable E env(String name, E[] known) {
         String text = env(name);
-        for (E one : known) {
-            if (one.toString().equalsIgnoreCase(text)) {
-                return one;
-            }
-        }
-        if (text == null) {
-            return null;
-        }
-        throw UsageException.noneOf(name, known, text);
+        return text == null
+                ? null
+                : Arrays.stream(known)
+                        .filter(one -> one.toString().equalsIgnoreCase(text))
+                        .findFirst()
+                        .orElseThrow(() -> UsageException.noneOf(name, known, text));
     }
 
     private @Nullable String env(String name) {

@@ -1,8 +1,10 @@
 package dev.longboat.cli.run;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireRevision;
+
 import dev.longboat.api.Revisions;
 import dev.longboat.api.Revisions.Span;
-import dev.longboat.cli.process.UsageException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -17,8 +19,6 @@ public final class RevisionRanges {
 
     private final List<Span> ranges = new ArrayList<>();
 
-    public RevisionRanges() {}
-
     /// Returns the revisions that a text names, or refuses it in the user's language.
     ///
     /// @param place the parameter with the text
@@ -27,16 +27,14 @@ public final class RevisionRanges {
         long previous = 0;
         for (String part : text.split(",", -1)) {
             Matcher range = RANGE.matcher(part);
-            if (!range.matches()) {
-                throw new UsageException("%s: '%s' is not a whole number", place, part);
-            }
+            refuseIf(!range.matches(), "%s: '%s' is not a whole number", place, part);
             long first = Long.parseLong(range.group(1));
             long last = range.group(2) == null ? first : Long.parseLong(range.group(2));
-            if (first < 1) {
-                throw new UsageException("%s: revisions begin at 1, not at %d", place, first);
-            } else if (first <= previous || last < first) {
-                throw new UsageException("%s: write the revisions in ascending order, such as 7-9,12", place);
-            }
+            requireRevision(place, first);
+            refuseIf(
+                    first <= previous || last < first,
+                    "%s: write the revisions in ascending order, such as 7-9,12",
+                    place);
             spans.add(new Span(first, last));
             previous = last;
         }

@@ -15,7 +15,12 @@ public interface Verb {
 
     /// Returns the server to which the verb talks, and who the user is there.
     default Target target(GlobalOptions options) {
-        return options.target();
+        return isLocal() ? Target.NONE : options.target();
+    }
+
+    /// Returns whether the verb talks to no server, so that it works whatever the contexts are.
+    default boolean isLocal() {
+        return false;
     }
 
     /// Returns the user's command that the verb runs, with its arguments; empty if there is none.

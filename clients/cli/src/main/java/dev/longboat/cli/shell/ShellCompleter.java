@@ -8,14 +8,12 @@ import org.jline.reader.Completer;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
 /// Completes the word at the cursor to a verb, to an option of the verb, or to a key where the verb
 /// takes one. Confined to the main thread.
 final class ShellCompleter implements Completer {
     private static final Set<String> KEY_LABELS = Set.of("KEY", "PREFIX", "FROM", "TO");
-    private static final List<String> OWN_WORDS = List.of("exit");
 
     private final CommandSpec grammar;
     private final Function<String, List<String>> keys;
@@ -29,10 +27,6 @@ final class ShellCompleter implements Completer {
 
     @Override
     public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
-        complete(line, candidates);
-    }
-
-    void complete(ParsedLine line, List<Candidate> candidates) {
         List<String> before = line.words().subList(0, line.wordIndex());
         if (before.isEmpty() || (before.size() == 1 && before.getFirst().equals("help"))) {
             verbs(candidates);
@@ -44,7 +38,7 @@ final class ShellCompleter implements Completer {
         }
         CommandSpec spec = verb.getCommandSpec();
         if (line.word().startsWith("-")) {
-            options(spec, candidates);
+            spec.options().forEach(option -> candidates.add(candidate(option.longestName(), option.description())));
         } else if (takesKey(spec, placeOf(before))) {
             keys.apply(line.word()).forEach(key -> candidates.add(new Candidate(key)));
         }
@@ -58,13 +52,7 @@ final class ShellCompleter implements Completer {
                         candidate(name, command.getCommandSpec().usageMessage().description()));
             }
         });
-        OWN_WORDS.forEach(word -> candidates.add(new Candidate(word)));
-    }
-
-    private static void options(CommandSpec spec, List<Candidate> candidates) {
-        for (OptionSpec option : spec.options()) {
-            candidates.add(candidate(option.longestName(), option.description()));
-        }
+        candidates.add(new Candidate("exit"));
     }
 
     private static Candidate candidate(String word, String[] description) {

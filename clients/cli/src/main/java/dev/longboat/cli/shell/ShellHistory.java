@@ -1,5 +1,6 @@
 package dev.longboat.cli.shell;
 
+import dev.longboat.cli.process.Host;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.internal.Platform;
@@ -35,13 +36,7 @@ final class ShellHistory {
         if (named != null) {
             return named.isEmpty() ? Optional.empty() : Optional.of(new TypedPath(named, here.env()).path());
         }
-        String state = here.env().getOrDefault("XDG_STATE_HOME", "");
-        String home = here.env().getOrDefault("HOME", "");
-        if (state.isEmpty() && home.isEmpty()) {
-            return Optional.empty();
-        }
-        Path directory = state.isEmpty() ? Path.of(home, ".local", "state") : Path.of(state);
-        return Optional.of(directory.resolve("longboat").resolve("shell-history"));
+        return Host.ownFile(here.env(), "XDG_STATE_HOME", ".local/state", "shell-history");
     }
 
     /// Creates the file so that only its owner can read it, because lines contain values.

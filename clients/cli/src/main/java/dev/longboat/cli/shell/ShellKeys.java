@@ -2,6 +2,7 @@ package dev.longboat.cli.shell;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeCursor;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.cli.contexts.Target;
@@ -11,7 +12,6 @@ import dev.longboat.client.LongboatException;
 import dev.longboat.client.Spreading;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /// Finds the keys to which a word of a [Shell] can be completed. It has its own connection with
@@ -35,21 +35,19 @@ final class ShellKeys implements AutoCloseable {
     /// Returns keys that start with a prefix and can be typed on a keyboard. Returns none if the
     /// server does not answer in time.
     List<String> startingWith(String prefix) {
-        List<String> keys = new ArrayList<>();
         RangeQuery query = RangeQuery.of(KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8)))
                 .withoutValues()
                 .limit(KEYS_MAX);
         try (RangeCursor pairs = client.range(query)) {
-            while (pairs.hasNext()) {
-                Key key = pairs.next().key();
-                if (key.isText() && key.text().chars().noneMatch(Character::isISOControl)) {
-                    keys.add(key.text());
-                }
-            }
+            return pairs.stream()
+                    .map(KeyValue::key)
+                    .filter(Key::isText)
+                    .map(Key::text)
+                    .filter(key -> key.chars().noneMatch(Character::isISOControl))
+                    .toList();
         } catch (LongboatException _) {
             return List.of();
         }
-        return keys;
     }
 
     @Override

@@ -75,8 +75,12 @@ public interface Backup extends KeySource, AutoCloseable {
         return first(RangeQuery.of(KeyRange.only(key)).in(view).withoutValues());
     }
 
-    /// Returns the first pair that a query selects.
-    default Optional<KeyValue> first(RangeQuery query) {
+    /// Returns whether a view has any key in a range.
+    default boolean has(KeyRange keys, View view) {
+        return first(RangeQuery.of(keys).in(view).withoutValues()).isPresent();
+    }
+
+    private Optional<KeyValue> first(RangeQuery query) {
         try (Stream<KeyValue> pairs = range(query.limit(1))) {
             return pairs.findFirst();
         }

@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// Keys and their past. Each method reads like the client's method of the same name, so a value
@@ -33,6 +34,13 @@ public interface KeySource {
     Stream<KeyValue> range(RangeQuery query);
 
     long count(RangeQuery query);
+
+    /// Returns whether a view has a key in a range that meets a condition, which gets no value.
+    default boolean hasAny(KeyRange keys, View view, Predicate<KeyValue> condition) {
+        try (Stream<KeyValue> pairs = range(RangeQuery.of(keys).in(view).withoutValues())) {
+            return pairs.anyMatch(condition);
+        }
+    }
 
     Optional<KeyValue> get(Key key, View view);
 

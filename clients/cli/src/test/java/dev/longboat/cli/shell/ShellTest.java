@@ -180,7 +180,7 @@ final class ShellTest {
     private static List<String> completions(String typed) {
         List<Candidate> candidates = new ArrayList<>();
         new ShellCompleter(LbClient.grammar(Words.ENGLISH), prefix -> List.of(prefix + "-key"))
-                .complete(parsed(typed), candidates);
+                .complete(null, parsed(typed), candidates);
         return candidates.stream().map(Candidate::value).toList();
     }
 

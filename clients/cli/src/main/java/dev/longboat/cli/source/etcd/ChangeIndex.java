@@ -18,7 +18,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -231,19 +230,12 @@ final class ChangeIndex implements AutoCloseable {
 
     /// Returns the first index with a greater key, or with this key and a greater revision.
     private long after(Key key, long revision) {
-        return first(i -> {
-            int difference = key(i).compareTo(key);
-            return difference > 0 || (difference == 0 && revision(i) > revision);
-        });
-    }
-
-    /// Returns the index from which on a condition holds, by a binary search.
-    private long first(LongPredicate condition) {
         long low = 0;
         long high = count;
         while (low < high) {
             long middle = (low + high) / 2;
-            if (condition.test(middle)) {
+            int difference = key(middle).compareTo(key);
+            if (difference > 0 || (difference == 0 && revision(middle) > revision)) {
                 high = middle;
             } else {
                 low = middle + 1;

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /// What etcd keeps in a [BoltFile]. Safe for concurrent use.
@@ -54,11 +55,6 @@ final class SnapshotFile {
     private final String name;
     private final long bytes;
 
-    /// Takes the changes in the order of their revisions.
-    interface Sink {
-        void add(KeyChange change) throws IOException;
-    }
-
     /// The revisions at which the keys can be read.
     record Revisions(long oldest, long newest) {}
 
@@ -72,10 +68,10 @@ final class SnapshotFile {
         return bytes % SECTOR_BYTES != 0;
     }
 
-    /// Checks the whole file, and hands on its changes.
+    /// Checks the whole file, and hands on its changes in the order of their revisions.
     ///
     /// @param progress is told the percentage that is done
-    Revisions scan(Sink sink, LongConsumer progress) throws IOException {
+    Revisions scan(Consumer<KeyChange> sink, LongConsumer progress) throws IOException {
         AtomicLong read = new AtomicLong();
         LongConsumer counting = count -> progress.accept(read.addAndGet(count) * (hasChecksum() ? 50 : 100) / bytes);
         if (hasChecksum()) {
@@ -88,7 +84,7 @@ final class SnapshotFile {
                 long revision = revision(entry.key(), entry);
                 newest.accumulateAndGet(revision, Math::max);
                 if (entry.bytes() > 0) { // etcdutl raises the revision by an empty record.
-                    sink.add(change(entry, revision));
+                    sink.accept(change(entry, revision));
                 }
                 counting.accept(entry.bytes());
             });
@@ -177,7 +173,7 @@ final class SnapshotFile {
                 pair.getLease(),
                 "",
                 pair.getValue().size());
-        return new KeyChange(version, entry.offset(), entry.bytes(), crc32c(record));
+        return new KeyChange(version, entry.offset(), entry.bytes(), Crc32c.of(record, record.length));
     }
 
     /// The value shares the bytes of the record.
@@ -187,14 +183,10 @@ final class SnapshotFile {
         return KeyValue.parseFrom(in);
     }
 
-    private static int crc32c(byte[] record) {
-        return Crc32c.of(record, record.length);
-    }
-
     /// Reads the value of a put.
     Value value(KeyChange put) throws IOException {
         byte[] record = bolt.read(put.offset(), put.bytes()).array();
-        if (crc32c(record) != put.crc32c()) {
+        if (Crc32c.of(record, record.length) != put.crc32c()) {
             throw bolt.damaged(put.offset(), "it has changed since it was opened");
         }
         return Value.wrap(decode(record).getValue().toByteArray());

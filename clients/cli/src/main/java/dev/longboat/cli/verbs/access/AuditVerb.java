@@ -1,9 +1,9 @@
 package dev.longboat.cli.verbs.access;
 
-import dev.longboat.cli.output.Facts;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.AccessCalls.AuditEvent;
@@ -29,13 +29,10 @@ public final class AuditVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (limit < 1) {
-            throw new UsageException("--limit: at least one event, not %d", limit);
-        }
+        refuseIf(limit < 1, "--limit: at least one event, not %d", limit);
         Records rows = new Records("events", "id", "time", "user", "address", "what", "detail");
         long before = 0;
-        int left = limit;
-        while (left > 0) {
+        for (int left = limit; left > 0; left -= PAGE) {
             int asked = Math.min(left, PAGE);
             List<AuditEvent> events = call.client().access().audit(before, asked);
             for (AuditEvent event : events) {
@@ -50,10 +47,9 @@ public final class AuditVerb implements Verb {
             if (events.size() < asked) {
                 break;
             }
-            left -= asked;
             before = events.getLast().id();
         }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
         return ExitCode.OK;
     }
 }

@@ -1,11 +1,13 @@
 package dev.longboat.cli.verbs.access;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
@@ -72,14 +74,10 @@ public final class CertVerb implements LocalVerb {
                     ? new UsageException("%s takes no %s", "ca", names.getFirst())
                     : new UsageException("missing: %s", action == Action.show ? "FILE" : "NAME");
         }
-        if (action == Action.ca && !authority.toString().isEmpty() && !authority.equals(out)) {
-            throw new UsageException("%s takes no %s", "ca", "--ca");
-        }
-        if (action != Action.server && names.size() > 1) {
-            throw new UsageException("one at a time: %s", String.join(" ", names));
-        }
+        refuseArgument(action == Action.ca && !authority.toString().isEmpty() && !authority.equals(out), "ca", "--ca");
+        refuseIf(action != Action.server && names.size() > 1, "one at a time: %s", String.join(" ", names));
         if (action == Action.show) {
-            show(call, Certificates.read(new PathConverter(call.here().env()).convert(names.getFirst())));
+            show(call, Certificates.read(call.path(names.getFirst())));
             return ExitCode.OK;
         }
         String file = switch (action) {
@@ -99,23 +97,19 @@ public final class CertVerb implements LocalVerb {
         KeyedCertificate made = made(Instant.now());
         Files.createDirectories(out.toAbsolutePath());
         made.write(certificate, key);
+        Instant expires = made.certificate().getNotAfter().toInstant();
         call.report()
                 .facts(new Facts()
                         .text("certificate", certificate.toString())
                         .text("key", key.toString())
                         .text("fingerprint", Certificates.fingerprint(made.certificate()))
-                        .instant(
-                                "expires",
-                                made.certificate().getNotAfter().toInstant(),
-                                call.here().zone()));
+                        .instant("expires", expires, call.here().zone()));
         return ExitCode.OK;
     }
 
     private Path free(String name) {
         Path file = out.resolve(name);
-        if (!force && Files.exists(file)) {
-            throw new UsageException("%s exists already; --force replaces it", file);
-        }
+        refuseIf(!force && Files.exists(file), "%s exists already; --force replaces it", file);
         return file;
     }
 
@@ -138,9 +132,7 @@ public final class CertVerb implements LocalVerb {
             if (!each.equals(certificates.getFirst())) {
                 call.stdout().line("");
             }
-            for (String line : Certificates.explain(each)) {
-                call.stdout().line(line);
-            }
+            call.stdout().line(String.join("\n", Certificates.explain(each)));
         }
     }
 }

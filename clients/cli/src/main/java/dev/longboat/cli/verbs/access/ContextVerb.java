@@ -1,11 +1,12 @@
 package dev.longboat.cli.verbs.access;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.required;
+
 import dev.longboat.cli.contexts.Contexts;
 import dev.longboat.cli.contexts.LoginContext;
-import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
 import java.io.IOException;
@@ -50,22 +51,17 @@ public final class ContextVerb implements LocalVerb {
             list(call, contexts);
             return ExitCode.OK;
         }
-        if (name == null) {
-            throw new UsageException("missing: %s", "NAME");
-        }
         if (action == Action.use) {
-            contexts.use(name);
+            contexts.use(required(name, "NAME"));
         } else {
-            contexts.remove(name);
+            contexts.remove(required(name, "NAME"));
         }
         contexts.save();
         return ExitCode.OK;
     }
 
     private void list(Call call, Contexts contexts) throws IOException {
-        if (name != null) {
-            throw new UsageException("list takes no %s", name);
-        }
+        refuseIf(name != null, "list takes no %s", name);
         Records rows = new Records("contexts", "context", "in_use", "server", "user", "expires");
         for (LoginContext each : contexts.all()) {
             Object expires = each.token().isEmpty()
@@ -73,6 +69,6 @@ public final class ContextVerb implements LocalVerb {
                     : Instant.ofEpochMilli(each.login().expiresMillis());
             rows.row(each.name(), contexts.isCurrent(each), each.servers().toString(), each.user(), expires);
         }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
     }
 }

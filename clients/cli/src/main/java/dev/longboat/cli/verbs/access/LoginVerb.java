@@ -107,8 +107,7 @@ public final class LoginVerb implements Verb {
                     servers.all().getLast().host());
             return ExitCode.UNAVAILABLE;
         } catch (SocketException | SocketTimeoutException _) {
-            call.say("no answer from %s; nothing was changed", servers);
-            return ExitCode.UNAVAILABLE;
+            return call.fail(ExitCode.UNAVAILABLE, "no answer from %s; nothing was changed", servers);
         }
         PasswordOption.Password typed = password.present(call, name);
         Login login;
@@ -116,7 +115,13 @@ public final class LoginVerb implements Verb {
         try (LongboatClient client = LongboatClient.connectBriefly(servers.toString(), options.withToken(before))) {
             login = logIn(call, client, name, typed, lasting);
         } catch (LongboatException.NotPermitted refused) {
-            return refused(call, name, refused);
+            if (!refused.reason().equals(Failure.UNAUTHENTICATED)) {
+                throw refused;
+            }
+            call.say(
+                    "%s was not let in; check the name and the password, or wait a moment: %s",
+                    name, String.valueOf(refused.getMessage()));
+            return ExitCode.NOT_PERMITTED;
         }
         String context = call.options()
                 .context()
@@ -126,15 +131,12 @@ public final class LoginVerb implements Verb {
         now.put(new LoginContext(context, servers, options.tls().authorities(), name, login));
         now.use(context);
         now.save();
-        call.report()
-                .facts(new Facts()
-                        .text("context", context)
-                        .text("server", servers.toString())
-                        .text("user", name)
-                        .instant(
-                                "expires",
-                                Instant.ofEpochMilli(login.expiresMillis()),
-                                call.here().zone()));
+        Facts facts = new Facts()
+                .text("context", context)
+                .text("server", servers.toString())
+                .text("user", name);
+        Instant expires = Instant.ofEpochMilli(login.expiresMillis());
+        call.report().facts(facts.instant("expires", expires, call.here().zone()));
         return ExitCode.OK;
     }
 
@@ -169,15 +171,5 @@ public final class LoginVerb implements Verb {
                         + " again: lbclient user passwd %s --password-file FILE",
                 user);
         return login;
-    }
-
-    private static ExitCode refused(Call call, String user, LongboatException.NotPermitted refused) {
-        if (!refused.reason().equals(Failure.UNAUTHENTICATED)) {
-            throw refused;
-        }
-        call.say(
-                "%s was not let in; check the name and the password, or wait a moment: %s",
-                user, String.valueOf(refused.getMessage()));
-        return ExitCode.NOT_PERMITTED;
     }
 }

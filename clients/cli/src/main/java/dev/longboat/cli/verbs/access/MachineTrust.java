@@ -31,10 +31,14 @@ final class MachineTrust {
                         Host.here().storedAuthorities().stream())
                 : ofBundle(named);
         return Stream.concat(ofSystem, ofJava())
-                .filter(issuer -> chain.stream().anyMatch(link -> Certificates.isSignedBy(link, issuer)))
+                .filter(issuer -> hasSigned(issuer, chain))
                 .filter(issuer -> Certificates.fault(issuer, "", Instant.now()).isEmpty())
                 .distinct()
                 .toList();
+    }
+
+    static boolean hasSigned(X509Certificate issuer, List<X509Certificate> chain) {
+        return chain.stream().anyMatch(link -> Certificates.isSignedBy(link, issuer));
     }
 
     private static Stream<X509Certificate> ofBundle(String file) {

@@ -1,8 +1,9 @@
 package dev.longboat.cli.verbs.access;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.Host;
-import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
@@ -20,8 +21,6 @@ public final class PasswordOption {
             paramLabel = "FILE",
             description = "Read the password from the first line of a file, or of standard input when FILE is -.")
     private @Nullable String file;
-
-    public PasswordOption() {}
 
     public boolean isGiven() {
         return file != null;
@@ -51,21 +50,12 @@ public final class PasswordOption {
 
     /// Returns a new password for a user, which is typed twice.
     String chosen(Call call, String user) throws IOException {
-        if (file != null) {
-            return requireText(fromFile(call, file).text());
-        }
-        String password = asked(call, Phrase.of("New password of %s: ", user));
-        if (!password.equals(asked(call, Phrase.of("The same again: ")))) {
-            throw new UsageException("the two passwords differ; nothing was changed");
-        }
-        return requireText(password);
-    }
-
-    /// Bytes that are not UTF-8 have all become the same character, so any others would fit too.
-    private static String requireText(String password) {
-        if (password.indexOf('\ufffd') >= 0) {
-            throw new UsageException("the password is not UTF-8; nothing was changed");
-        }
+        String password =
+                file != null ? fromFile(call, file).text() : asked(call, Phrase.of("New password of %s: ", user));
+        boolean differs = file == null && !password.equals(asked(call, Phrase.of("The same again: ")));
+        refuseIf(differs, "the two passwords differ; nothing was changed");
+        // Bytes that are not UTF-8 have all become the same character, so any others would fit too.
+        refuseIf(password.indexOf('\ufffd') >= 0, "the password is not UTF-8; nothing was changed");
         return password;
     }
 
@@ -75,7 +65,7 @@ public final class PasswordOption {
         if (file.equals("-")) {
             return firstLine(TextReader.unbuffered(call.here().in(), ProcessEnvironment.STANDARD_INPUT), file);
         }
-        try (TextReader in = TextReader.open(new PathConverter(call.here().env()).convert(file))) {
+        try (TextReader in = TextReader.open(call.path(file))) {
             return firstLine(in, file);
         }
     }
@@ -87,9 +77,7 @@ public final class PasswordOption {
         } catch (MalformedTextException e) {
             throw new UsageException("%s is not UTF-8; save it as UTF-8", e.place());
         }
-        if (password.isEmpty()) {
-            throw new UsageException("the first line of %s is the password, and it is empty", file);
-        }
+        refuseIf(password.isEmpty(), "the first line of %s is the password, and it is empty", file);
         return new Password(password, in.hasUtf8Mark());
     }
 
@@ -101,9 +89,7 @@ public final class PasswordOption {
         call.here().err().print(call.here().words().told(question));
         call.here().err().flush();
         String password = Host.here().readPassword().orElse("");
-        if (password.isEmpty()) {
-            throw new UsageException("no password was typed; nothing was changed");
-        }
+        refuseIf(password.isEmpty(), "no password was typed; nothing was changed");
         return password;
     }
 }

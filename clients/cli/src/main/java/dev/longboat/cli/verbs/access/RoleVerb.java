@@ -1,10 +1,12 @@
 package dev.longboat.cli.verbs.access;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.required;
+
 import dev.longboat.api.KeyRange;
-import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.AccessCalls;
@@ -88,24 +90,20 @@ public final class RoleVerb implements Verb {
     public ExitCode run(Call call) throws IOException {
         AccessCalls access = call.client().access();
         if (action == Action.list) {
-            if (name != null) {
-                throw new UsageException("list takes no %s", name);
-            }
+            refuseIf(name != null, "list takes no %s", name);
             return show(call, access.roles());
         }
-        if (name == null) {
-            throw new UsageException("missing: %s", "NAME");
-        }
+        String named = required(name, "NAME");
         List<Grant> given = given(call);
         Optional<Role> found = Stream.concat(Stream.of(ROOT), access.roles().stream())
-                .filter(role -> role.name().equals(name))
+                .filter(role -> role.name().equals(named))
                 .findFirst();
         if (found.isEmpty() && action != Action.add && action != Action.set) {
-            return missing(call, name);
+            return missing(call, named);
         }
-        Role role = found.orElse(new Role(name, List.of()));
+        Role role = found.orElse(new Role(named, List.of()));
         return switch (action) {
-            case add -> found.isEmpty() ? add(call, new Role(name, given)) : exists(call, role);
+            case add -> found.isEmpty() ? add(call, new Role(named, given)) : exists(call, role);
             case set -> set(call, role, given);
             case grant_permission -> grant(call, role, given);
             case revoke_permission -> revoke(call, role, given);
@@ -118,16 +116,9 @@ public final class RoleVerb implements Verb {
     private List<Grant> given(Call call) {
         List<Grant> grants = GrantedKeys.grants(call, read, write, admin);
         switch (action) {
-            case set, grant_permission, revoke_permission -> {
-                if (grants.isEmpty()) {
-                    throw new UsageException("say what the role allows: --read, --write or --admin KEYS");
-                }
-            }
-            case get, list, remove, delete -> {
-                if (!grants.isEmpty()) {
-                    throw new UsageException("%s takes no %s", action, "KEYS");
-                }
-            }
+            case set, grant_permission, revoke_permission ->
+                refuseIf(grants.isEmpty(), "say what the role allows: --read, --write or --admin KEYS");
+            case get, list, remove, delete -> refuseArgument(!grants.isEmpty(), action, "KEYS");
             case add -> {}
         }
         return grants;
@@ -141,15 +132,14 @@ public final class RoleVerb implements Verb {
     private static ExitCode set(Call call, Role before, List<Grant> grants) {
         List<KeyRange> writeOnly = writeOnly(call, before);
         call.client().access().putRole(new Role(before.name(), grants));
-        sayTaken(call, before, without(before.grants(), grants));
-        sayWriteOnlyTaken(call, before, writeOnly);
+        sayTaken(call, before, grants, writeOnly);
         return ExitCode.OK;
     }
 
     /// Like [#set], for grants that were worked out from those before.
     private static ExitCode change(Call call, Role before, List<Grant> grants) {
         call.client().access().changeGrants(before, grants);
-        sayTaken(call, before, without(before.grants(), grants));
+        sayTaken(call, before, grants, List.of());
         return ExitCode.OK;
     }
 
@@ -177,8 +167,7 @@ public final class RoleVerb implements Verb {
         if (!access.deleteRole(role.name())) {
             return missing(call, role.name());
         }
-        sayTaken(call, role, role.grants());
-        sayWriteOnlyTaken(call, role, writeOnly);
+        sayTaken(call, role, List.of(), writeOnly);
         if (!holders.isEmpty()) {
             call.say("users who have lost the role %s: %s", role.name(), String.join(", ", holders));
         }
@@ -186,32 +175,27 @@ public final class RoleVerb implements Verb {
     }
 
     private static List<Grant> without(List<Grant> grants, List<Grant> others) {
-        return grants.stream()
-                .filter(grant -> others.stream().noneMatch(grant::equals))
-                .toList();
+        return grants.stream().filter(grant -> !others.contains(grant)).toList();
     }
 
-    private static void sayTaken(Call call, Role role, List<Grant> taken) {
-        taken.forEach(grant -> call.say("taken from the role %s: %s", role.name(), GrantedKeys.option(grant)));
+    /// Names the grants that a role has not kept, and the keys that it could only write.
+    private static void sayTaken(Call call, Role role, List<Grant> kept, List<KeyRange> writeOnly) {
+        Stream.concat(
+                        without(role.grants(), kept).stream().map(GrantedKeys::option),
+                        writeOnly.stream().map(keys -> WRITE_ONLY + " " + GrantedKeys.shown(keys)))
+                .forEach(taken -> call.say("taken from the role %s: %s", role.name(), taken));
     }
 
     private static List<KeyRange> writeOnly(Call call, Role role) {
         return call.client().access().writeOnly().getOrDefault(role.name(), List.of());
     }
 
-    private static void sayWriteOnlyTaken(Call call, Role role, List<KeyRange> taken) {
-        taken.forEach(keys ->
-                call.say("taken from the role %s: %s", role.name(), WRITE_ONLY + " " + GrantedKeys.shown(keys)));
-    }
-
     private static ExitCode exists(Call call, Role role) {
-        call.say("there is a role %s already; lbclient role set changes one", role.name());
-        return ExitCode.EXHAUSTED;
+        return call.fail(ExitCode.EXHAUSTED, "there is a role %s already; lbclient role set changes one", role.name());
     }
 
     private static ExitCode missing(Call call, String role) {
-        call.say("there is no role %s; lbclient role list shows all", role);
-        return ExitCode.NOT_FOUND;
+        return call.fail(ExitCode.NOT_FOUND, "there is no role %s; lbclient role list shows all", role);
     }
 
     private static ExitCode show(Call call, List<Role> roles) throws IOException {
@@ -227,7 +211,7 @@ public final class RoleVerb implements Verb {
             }
             written.forEach(keys -> rows.row(role.name(), WRITE_ONLY, GrantedKeys.shown(keys)));
         }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
         return ExitCode.OK;
     }
 }

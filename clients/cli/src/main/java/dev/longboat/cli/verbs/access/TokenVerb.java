@@ -1,11 +1,13 @@
 package dev.longboat.cli.verbs.access;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.required;
+
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.TimeoutConverter;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.AccessCalls;
@@ -69,12 +71,8 @@ public final class TokenVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (action != Action.add && (ttl != null || !note.isEmpty())) {
-            throw new UsageException("--note and --ttl belong to add");
-        }
-        if ("".equals(subject)) {
-            throw new UsageException("missing: %s", action == Action.revoke ? "ID" : "USER");
-        }
+        refuseIf(action != Action.add && (ttl != null || !note.isEmpty()), "--note and --ttl belong to add");
+        refuseIf("".equals(subject), "missing: %s", action == Action.revoke ? "ID" : "USER");
         AccessCalls access = call.client().access();
         return switch (action) {
             case add -> add(call, access);
@@ -91,10 +89,8 @@ public final class TokenVerb implements Verb {
                 .text("id", made.about().id())
                 .text("user", made.about().user());
         if (made.about().expiresMillis() != 0) {
-            facts.instant(
-                    "expires",
-                    Instant.ofEpochMilli(made.about().expiresMillis()),
-                    call.here().zone());
+            Instant expires = Instant.ofEpochMilli(made.about().expiresMillis());
+            facts.instant("expires", expires, call.here().zone());
         }
         if (call.format() == OutputFormat.raw) {
             call.stdout().line(made.token());
@@ -106,14 +102,10 @@ public final class TokenVerb implements Verb {
     }
 
     private ExitCode revoke(Call call, AccessCalls access) {
-        if (subject == null) {
-            throw new UsageException("missing: %s", "ID");
-        }
-        if (!access.revokeToken(subject)) {
-            call.say("there is no token with the id %s; lbclient token list shows all", subject);
-            return ExitCode.NOT_FOUND;
-        }
-        return ExitCode.OK;
+        String id = required(subject, "ID");
+        return access.revokeToken(id)
+                ? ExitCode.OK
+                : call.fail(ExitCode.NOT_FOUND, "there is no token with the id %s; lbclient token list shows all", id);
     }
 
     private ExitCode list(Call call, AccessCalls access) throws IOException {
@@ -126,7 +118,7 @@ public final class TokenVerb implements Verb {
                     Instant.ofEpochMilli(token.createdMillis()),
                     token.expiresMillis() == 0 ? "" : Instant.ofEpochMilli(token.expiresMillis()));
         }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
         return ExitCode.OK;
     }
 }

@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.access;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.certs.Certificates;
 import dev.longboat.cli.contexts.Servers;
 import dev.longboat.cli.process.Host;
@@ -16,7 +18,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -73,11 +74,11 @@ final class TrustOnFirstUse {
             return Optional.empty();
         }
         Shown shown = greet(call, patience);
-        if (hasSigned(known.getFirst(), shown.chain())) {
+        if (MachineTrust.hasSigned(known.getFirst(), shown.chain())) {
             return Optional.empty();
         }
         Optional<String> root = MachineTrust.issuersOf(known, call.here().env()).stream()
-                .filter(issuer -> hasSigned(issuer, shown.chain()))
+                .filter(issuer -> MachineTrust.hasSigned(issuer, shown.chain()))
                 .map(Certificates::pem)
                 .findFirst();
         root.ifPresent(_ -> call.say(
@@ -96,10 +97,6 @@ final class TrustOnFirstUse {
         } catch (CertificateException _) {
             return List.of(); // The client reports it, if it is to use them.
         }
-    }
-
-    private static boolean hasSigned(X509Certificate issuer, List<X509Certificate> chain) {
-        return chain.stream().anyMatch(link -> Certificates.isSignedBy(link, issuer));
     }
 
     private static boolean isRoot(X509Certificate certificate) {
@@ -122,7 +119,8 @@ final class TrustOnFirstUse {
         }
         if (!expected.isEmpty()) {
             X509Certificate found = withFingerprint(expected, chain)
-                    .or(() -> withFingerprint(expected, known(call)).filter(issuer -> hasSigned(issuer, chain)))
+                    .or(() -> withFingerprint(expected, known(call))
+                            .filter(issuer -> MachineTrust.hasSigned(issuer, chain)))
                     .or(() -> withFingerprint(
                             expected, MachineTrust.issuersOf(chain, call.here().env())))
                     .orElseThrow(() -> otherAuthority(server, chain.getLast()));
@@ -132,7 +130,7 @@ final class TrustOnFirstUse {
         List<X509Certificate> trusted =
                 MachineTrust.issuersOf(chain, call.here().env());
         if (!trusted.isEmpty()) {
-            return trusted.stream().map(Certificates::pem).collect(Collectors.joining());
+            return Certificates.pemOfAll(trusted);
         }
         warnUnlessRoot(call, server, chain.getLast());
         confirmAuthority(call, server, Certificates.fingerprint(chain.getLast()));
@@ -177,12 +175,12 @@ final class TrustOnFirstUse {
     }
 
     private static void confirmAuthority(Call call, Endpoint server, String shown) throws IOException {
-        if (!canBeAsked(call)) {
-            throw new UsageException(
-                    "the authority of %s has the fingerprint %s; if the server showed the same at its start, give it as"
-                            + " --ca-fingerprint",
-                    server, shown);
-        }
+        refuseIf(
+                !canBeAsked(call),
+                "the authority of %s has the fingerprint %s; if the server showed the same at its start, give it as"
+                        + " --ca-fingerprint",
+                server,
+                shown);
         call.say("the authority of %s is new here, and has the fingerprint %s", server, shown);
         confirm(call, call.here().words().told("Did the server show the same at its start? (yes/no) "));
     }

@@ -1,6 +1,9 @@
 package dev.longboat.cli.verbs.access;
 
-import dev.longboat.cli.output.Facts;
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.required;
+
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
@@ -97,20 +100,18 @@ public final class UserVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         AccessCalls access = call.client().access();
-        if (role != null && action != Action.grant_role && action != Action.revoke_role) {
-            throw new UsageException("%s takes no %s", action, role);
-        }
+        refuseArgument(role != null && action != Action.grant_role && action != Action.revoke_role, action, role);
         if (action != Action.add && action != Action.set && action != Action.passwd) {
-            refuse(roles != null, "--roles");
-            refuse(password.isGiven(), "--password-file");
-            refuse(newPassword, "--new-password");
-            refuse(noPassword, "--no-password");
-            refuse(endCertificates, "--end-certificates");
+            refuseArgument(roles != null, action, "--roles");
+            refuseArgument(password.isGiven(), action, "--password-file");
+            refuseArgument(newPassword, action, "--new-password");
+            refuseArgument(noPassword, action, "--no-password");
+            refuseArgument(endCertificates, action, "--end-certificates");
         }
         return switch (action) {
             case add -> add(call, access, name());
             case set, passwd -> set(call, access, name());
-            case grant_role, revoke_role -> changeRole(call, access, name());
+            case grant_role, revoke_role -> changeRole(call, access, name(), required(role, "ROLE"));
             case get -> get(call, access, name());
             case confirm -> confirm(call, access);
             case list -> list(call, access);
@@ -118,17 +119,8 @@ public final class UserVerb implements Verb {
         };
     }
 
-    private void refuse(boolean isGiven, String option) {
-        if (isGiven) {
-            throw new UsageException("%s takes no %s", action, option);
-        }
-    }
-
     private String name() {
-        if (name == null) {
-            throw new UsageException("missing: %s", "NAME");
-        }
-        return name;
+        return required(name, "NAME");
     }
 
     private ExitCode add(Call call, AccessCalls access, String user) throws IOException {
@@ -136,9 +128,9 @@ public final class UserVerb implements Verb {
             throw new UsageException("add asks for a password, unless --password-file or --no-password is given");
         }
         WhoAmI caller = access.whoAmI();
-        if (exists(access, caller, user)) {
-            call.say("there is a user %s already; lbclient user set changes one", user);
-            return ExitCode.EXHAUSTED;
+        // Users who may not list the others know at least that they exist themselves.
+        if (caller.user().equals(user) || find(access, user).isPresent()) {
+            return call.fail(ExitCode.EXHAUSTED, "there is a user %s already; lbclient user set changes one", user);
         }
         Optional<String> chosen = noPassword ? Optional.empty() : Optional.of(password.chosen(call, user));
         List<String> given = names(roles == null ? "" : roles);
@@ -152,10 +144,9 @@ public final class UserVerb implements Verb {
     private ExitCode set(Call call, AccessCalls access, String user) throws IOException {
         boolean changesPassword = action == Action.passwd || newPassword || password.isGiven();
         boolean changesUser = roles != null || changesPassword;
-        if (noPassword || !(changesUser || endCertificates)) {
-            throw new UsageException(
-                    "set changes what you name: --roles, --new-password, --password-file or --end-certificates");
-        }
+        refuseIf(
+                noPassword || !(changesUser || endCertificates),
+                "set changes what you name: --roles, --new-password, --password-file or --end-certificates");
         boolean isCaller = access.whoAmI().user().equals(user); // Callers may be unable to list users.
         Optional<User> found = isCaller ? Optional.empty() : find(access, user);
         if (!isCaller && found.isEmpty()) {
@@ -180,10 +171,7 @@ public final class UserVerb implements Verb {
         return ExitCode.OK;
     }
 
-    private ExitCode changeRole(Call call, AccessCalls access, String user) {
-        if (role == null) {
-            throw new UsageException("missing: %s", "ROLE");
-        }
+    private ExitCode changeRole(Call call, AccessCalls access, String user, String role) {
         Optional<User> found = find(access, user);
         if (found.isEmpty()) {
             return missing(call, user);
@@ -192,8 +180,7 @@ public final class UserVerb implements Verb {
         if (action == Action.grant_role) {
             held.add(role);
         } else if (!held.remove(role)) {
-            call.say("the user %s does not have the role %s", user, role);
-            return ExitCode.NOT_FOUND;
+            return call.fail(ExitCode.NOT_FOUND, "the user %s does not have the role %s", user, role);
         }
         access.changeUser(found.get(), Optional.empty(), Optional.of(List.copyOf(held)));
         return ExitCode.OK;
@@ -203,15 +190,8 @@ public final class UserVerb implements Verb {
         return access.users().stream().filter(each -> each.name().equals(user)).findFirst();
     }
 
-    /// Returns whether there is such a user. Users who may not list the others know at least that
-    /// they exist themselves.
-    private static boolean exists(AccessCalls access, WhoAmI caller, String user) {
-        return caller.user().equals(user) || find(access, user).isPresent();
-    }
-
     private static ExitCode missing(Call call, String user) {
-        call.say("there is no user %s; lbclient user list shows all", user);
-        return ExitCode.NOT_FOUND;
+        return call.fail(ExitCode.NOT_FOUND, "there is no user %s; lbclient user list shows all", user);
     }
 
     private static List<String> names(String joined) {
@@ -227,16 +207,12 @@ public final class UserVerb implements Verb {
     }
 
     private ExitCode list(Call call, AccessCalls access) throws IOException {
-        if (name != null) {
-            throw new UsageException("list takes no %s", name);
-        }
+        refuseIf(name != null, "list takes no %s", name);
         return show(call, access.users());
     }
 
     private ExitCode confirm(Call call, AccessCalls access) {
-        if (name != null) {
-            throw new UsageException("%s takes no %s", action, name);
-        }
+        refuseArgument(name != null, action, name);
         if (!access.confirmUsers()) {
             call.say("no users are waiting to be confirmed");
         } else if (access.users().size() == 1) {
@@ -252,7 +228,7 @@ public final class UserVerb implements Verb {
         for (User user : shown) {
             users.row(user.name(), String.join(",", user.roles()), user.hasPassword());
         }
-        call.report().records(new Facts(), users);
+        call.report().records(users);
         return ExitCode.OK;
     }
 }

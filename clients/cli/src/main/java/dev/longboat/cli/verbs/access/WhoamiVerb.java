@@ -24,20 +24,15 @@ public final class WhoamiVerb implements Verb {
             grants.row(GrantedKeys.right(grant), GrantedKeys.shown(grant.keys()));
         }
         if (known.user().isEmpty() && known.grants().isEmpty() && call.target().certified()) {
-            call.here().say(call.target().unknownUser());
+            call.say(call.target().unknownUser());
         } else if (known.user().isEmpty()) {
             call.say(
                     known.grants().isEmpty()
                             ? "you are not logged in at this server"
                             : "the server does not ask who you are");
         }
-        call.report()
-                .records(
-                        new Facts()
-                                .text("user", known.user())
-                                .text("roles", String.join(",", known.roles()))
-                                .text("server", call.target().toString()),
-                        grants);
+        Facts head = new Facts().text("user", known.user()).text("roles", String.join(",", known.roles()));
+        call.report().records(head.text("server", call.target().toString()), grants);
         return ExitCode.OK;
     }
 }

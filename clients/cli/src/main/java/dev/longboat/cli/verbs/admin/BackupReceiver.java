@@ -39,17 +39,14 @@ final class BackupReceiver implements BackupSink {
     ///
     /// @param held the files, or parts of files, that the server need not send
     static BackupReceiver receive(Call call, List<HeldFile> held, Destination destination) throws IOException {
-        return call.withProgress(progress -> {
-            BackupReceiver receiver = new BackupReceiver(destination, progress);
-            call.client().backup(forClient(held), receiver);
-            return receiver;
-        });
-    }
-
-    private static List<Held> forClient(List<HeldFile> held) {
-        return held.stream()
+        List<Held> files = held.stream()
                 .map(file -> new Held(file.name(), file.bytes(), file.crc32c(), file.listed()))
                 .toList();
+        return call.withProgress(progress -> {
+            BackupReceiver receiver = new BackupReceiver(destination, progress);
+            call.client().backup(files, receiver);
+            return receiver;
+        });
     }
 
     /// Describes what is damaged in a file of the backup.
@@ -76,12 +73,10 @@ final class BackupReceiver implements BackupSink {
     public void begin(String storeId, long revision, List<File> files) throws IOException {
         UUID store = new UUID(Long.parseUnsignedLong(storeId, 0, 16, 16), Long.parseUnsignedLong(storeId, 16, 32, 16));
         bytesTotal = files.stream().mapToLong(File::bytes).sum();
-        destination.accept(new BackupPart.Begin(
-                store,
-                revision,
-                files.stream()
-                        .map(file -> new BackupPart.Listed(file.name(), file.bytes()))
-                        .toList()));
+        List<BackupPart.Listed> listed = files.stream()
+                .map(file -> new BackupPart.Listed(file.name(), file.bytes()))
+                .toList();
+        destination.accept(new BackupPart.Begin(store, revision, listed));
     }
 
     @Override
@@ -105,14 +100,9 @@ final class BackupReceiver implements BackupSink {
     @Override
     public void fileEnd(int crc32c, Optional<ScrubReport.Finding> damage) throws IOException {
         damage.ifPresent(damaged::add);
-        destination.accept(new BackupPart.FileEnd(
-                crc32c,
-                damage.map(found -> new ScrubFinding(
-                        found.file(),
-                        found.offset(),
-                        found.problem(),
-                        found.keys(),
-                        found.found().toEpochMilli()))));
+        Optional<ScrubFinding> finding = damage.map(it -> new ScrubFinding(
+                it.file(), it.offset(), it.problem(), it.keys(), it.found().toEpochMilli()));
+        destination.accept(new BackupPart.FileEnd(crc32c, finding));
     }
 
     @Override

@@ -134,8 +134,7 @@ public final class BackupVerb implements Verb {
         catalogue.damaged().forEach(file -> facts.said("damage", receiver.damageIn(file)));
         call.report().facts(facts);
         if (!catalogue.damaged().isEmpty()) {
-            call.say("the backup is made, but the store is damaged, and so is the backup");
-            return ExitCode.DAMAGED;
+            return call.fail(ExitCode.DAMAGED, "the backup is made, but the store is damaged, and so is the backup");
         }
         return ExitCode.OK;
     }

@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.admin;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.internal.BackupIndex;
 import dev.longboat.backup.internal.BackupListing;
@@ -8,10 +10,8 @@ import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.PieceSweep;
 import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
 import dev.longboat.cli.verbs.options.BucketOptions;
@@ -71,13 +71,9 @@ public final class BackupsVerb implements LocalVerb {
         if (!location.isRepository() && !deletes) {
             FinishedBackup backup = BucketOptions.plain(location);
             Records rows = records();
-            add(
-                    rows,
-                    location.toString(),
-                    IndexHeader.of(1, IndexHeader.MANUAL, backup.catalogue(), Optional.empty()),
-                    true,
-                    "");
-            call.report().records(new Facts(), rows);
+            IndexHeader only = IndexHeader.of(1, IndexHeader.MANUAL, backup.catalogue(), Optional.empty());
+            add(rows, location.toString(), only, true, "");
+            call.report().records(rows);
             call.stdout().flush();
             BucketOptions.warnOfDamage(call, backup);
             return ExitCode.OK;
@@ -139,15 +135,11 @@ public final class BackupsVerb implements LocalVerb {
     private Set<Long> selected(BackupListing listing) {
         List<IndexHeader> headers =
                 line == null ? listing.headers() : listing.lines().of(line);
-        if (line != null && headers.isEmpty()) {
-            throw new UsageException("%s has no line %s", place, line);
-        }
+        refuseIf(line != null && headers.isEmpty(), "%s has no line %s", place, line);
         TreeSet<Long> numbers =
                 headers.stream().map(IndexHeader::number).collect(Collectors.toCollection(TreeSet::new));
         long limit = before == null ? Long.MAX_VALUE : before.matches("\\d{1,10}") ? Long.parseLong(before) : 0;
-        if (before != null && !numbers.contains(limit)) {
-            throw new UsageException("%s has no backup %s", place, before);
-        }
+        refuseIf(before != null && !numbers.contains(limit), "%s has no backup %s", place, before);
         if (line == null) {
             numbers.addAll(listing.damaged().keySet());
         }
@@ -179,23 +171,18 @@ public final class BackupsVerb implements LocalVerb {
         List<IndexHeader> current = listing.lines().current();
         for (IndexHeader backup : listing.headers()) {
             if (numbers.contains(backup.number())) {
-                add(
-                        rows,
-                        objects + "/" + BackupIndex.placeOf(backup.number()),
-                        backup,
-                        current.contains(backup),
-                        owned.equals(Optional.of(backup.series()))
-                                ? owner.orElseThrow().address()
-                                : "");
+                String name = objects + "/" + BackupIndex.placeOf(backup.number());
+                String address = owned.equals(Optional.of(backup.series()))
+                        ? owner.orElseThrow().address()
+                        : "";
+                add(rows, name, backup, current.contains(backup), address);
             }
         }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
     }
 
     private ExitCode delete(Call call, ObjectStore objects, Set<Long> numbers, long newest) throws IOException {
-        if (!isConfirmed) {
-            throw new UsageException("nothing was deleted; add --yes to delete these backups permanently");
-        }
+        refuseIf(!isConfirmed, "nothing was deleted; add --yes to delete these backups permanently");
         for (long number : numbers) {
             objects.delete(BackupIndex.placeOf(number));
         }

@@ -1,8 +1,9 @@
 package dev.longboat.cli.verbs.admin;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.ClockCalls.ClockReading;
@@ -42,9 +43,7 @@ public final class ClockVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (force && action != Action.correct) {
-            throw new UsageException("%s takes no %s", action, "--force");
-        }
+        refuseArgument(force && action != Action.correct, action, "--force");
         ClockReading reading = call.client().clock().read();
         Facts facts = new Facts().instant("time", reading.time(), call.here().zone());
         if (action == Action.status) {
@@ -57,9 +56,8 @@ public final class ClockVerb implements Verb {
                     reading.time().truncatedTo(ChronoUnit.SECONDS));
             return ExitCode.REFUSED;
         }
-        call.report()
-                .facts(facts.milliseconds(
-                        "set_back_ms", call.client().clock().correct().ahead()));
+        Duration setBack = call.client().clock().correct().ahead();
+        call.report().facts(facts.milliseconds("set_back_ms", setBack));
         return ExitCode.OK;
     }
 

@@ -2,7 +2,6 @@ package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatFields;
@@ -19,8 +18,8 @@ import java.util.Locale;
 record ClusterPage(ClusterStatus status) {
     /// Writes the page, and returns the exit code that stands for the verdict.
     ExitCode show(Call call) throws IOException {
-        if (call.format() == OutputFormat.table) {
-            call.report().records(new Facts(), brief());
+        if (call.isTable()) {
+            call.report().records(brief());
             showInvitations(call);
             call.stdout().line(ShownText.of(status.verdict()));
             call.stdout().flush();

@@ -1,10 +1,11 @@
 package dev.longboat.cli.verbs.admin;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.ClusterCalls;
@@ -85,48 +86,32 @@ public final class ClusterVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (learner && action != Action.add) {
-            throw new UsageException("--learner belongs to add");
-        }
-        if (rotation.hasOptions() && action != Action.rotate_ca) {
-            throw new UsageException("--ca-out, --since and --force belong to rotate-ca");
-        }
+        refuseIf(learner && action != Action.add, "--learner belongs to add");
+        refuseIf(
+                rotation.hasOptions() && action != Action.rotate_ca,
+                "--ca-out, --since and --force belong to rotate-ca");
+        refuseIf(action == Action.status && !node.isEmpty(), "status takes no %s", node);
+        refuseIf(action == Action.compare && !node.isEmpty(), "compare takes no %s", node);
         ClusterCalls cluster = call.client().cluster();
         return switch (action) {
-            case status -> status(call, cluster);
+            case status -> new ClusterPage(cluster.status()).show(call);
             case add -> changed(call, learner ? cluster.addLearner(named()) : cluster.add(named()));
             case promote -> changed(call, cluster.promote(named()));
             case remove -> changed(call, cluster.remove(named()));
             case transfer -> changed(call, cluster.transfer(node));
-            case compare -> compare(call);
+            case compare -> ComparisonPage.await(call).show(call);
             case rotate_ca -> rotation.run(call, node);
         };
     }
 
     private String named() {
-        if (node.isEmpty()) {
-            throw new UsageException("missing: %s", "NODE");
-        }
+        refuseIf(node.isEmpty(), "missing: %s", "NODE");
         return node;
-    }
-
-    private ExitCode status(Call call, ClusterCalls cluster) throws IOException {
-        if (!node.isEmpty()) {
-            throw new UsageException("status takes no %s", node);
-        }
-        return new ClusterPage(cluster.status()).show(call);
-    }
-
-    private ExitCode compare(Call call) throws IOException {
-        if (!node.isEmpty()) {
-            throw new UsageException("compare takes no %s", node);
-        }
-        return ComparisonPage.await(call).show(call);
     }
 
     private static ExitCode changed(Call call, ClusterChanged changed) throws IOException {
         String command = changed.joinCommand();
-        if (call.format() == OutputFormat.table) {
+        if (call.isTable()) {
             call.stdout().line(ShownText.of(changed.message()));
             if (!command.isEmpty()) {
                 call.stdout().line("  " + ShownText.of(command));

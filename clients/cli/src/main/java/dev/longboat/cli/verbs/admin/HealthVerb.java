@@ -2,7 +2,6 @@ package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
@@ -28,7 +27,7 @@ public final class HealthVerb implements Verb {
     public ExitCode run(Call call) throws IOException {
         List<HealthCondition> conditions = call.client().cluster().conditions();
         boolean isHealthy = conditions.stream().allMatch(it -> it.name().equals("options_differ"));
-        if (call.format() == OutputFormat.table) {
+        if (call.isTable()) {
             show(call, conditions);
         } else {
             Records rows = new Records("conditions", "name", "severity", "node", "message", "next_step");

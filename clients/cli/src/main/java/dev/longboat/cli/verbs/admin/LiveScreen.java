@@ -33,16 +33,10 @@ final class LiveScreen implements AutoCloseable {
     /// page.
     private final Optional<Terminal> keyboard;
 
-    private LiveScreen(StandardOutput stdout, Optional<Terminal> keyboard) throws IOException {
-        this.stdout = stdout;
-        this.keyboard = keyboard;
+    LiveScreen(Call call) throws IOException {
+        this.stdout = call.stdout();
+        this.keyboard = call.here().inIsTerminal() && !call.inShell() ? Optional.of(keyboard()) : Optional.empty();
         stdout.text(BEGIN);
-    }
-
-    static LiveScreen open(Call call) throws IOException {
-        Optional<Terminal> keyboard =
-                call.here().inIsTerminal() && !call.inShell() ? Optional.of(keyboard()) : Optional.empty();
-        return new LiveScreen(call.stdout(), keyboard);
     }
 
     /// Opens the keyboard, so that each key is known before Enter. Ctrl-C stays a signal, of which
@@ -63,16 +57,10 @@ final class LiveScreen implements AutoCloseable {
         return terminal;
     }
 
-    /// Returns how many characters a line can have.
-    int columns() {
-        int columns = keyboard.map(Terminal::getColumns).orElse(0);
-        return columns == 0 ? COLUMNS_USUAL : columns;
-    }
-
     /// Writes the page. What does not fit is left out.
     void show(List<String> lines) throws IOException {
         int rows = keyboard.map(Terminal::getRows).orElse(0);
-        int columns = columns();
+        int columns = keyboard.map(Terminal::getColumns).filter(it -> it != 0).orElse(COLUMNS_USUAL);
         stdout.text(TOP_LEFT);
         List<String> shown = lines.subList(0, Math.min(lines.size(), rows == 0 ? ROWS_USUAL : rows));
         for (int i = 0; i < shown.size(); i++) {

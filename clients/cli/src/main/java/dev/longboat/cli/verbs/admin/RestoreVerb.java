@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.admin;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Key;
 import dev.longboat.backup.Restored;
 import dev.longboat.backup.internal.FinishedBackup;
@@ -8,7 +10,6 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.LocalVerb;
 import dev.longboat.cli.run.RunState;
@@ -23,7 +24,6 @@ import dev.longboat.s3.BackupReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,11 +106,8 @@ public final class RestoreVerb implements LocalVerb, RunState {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (bump != null && bump < 0) {
-            throw new UsageException("--revision-bump %d: the revision never goes back", bump);
-        }
-        ZonedDateTime now = ZonedDateTime.now(call.here().zone());
-        Optional<Instant> time = Optional.ofNullable(asOf).map(text -> PastTime.parse("--as-of", text, now));
+        refuseIf(bump != null && bump < 0, "--revision-bump %d: the revision never goes back", bump);
+        Optional<Instant> time = Optional.ofNullable(asOf).map(text -> PastTime.parse(call, "--as-of", text));
         BackupLocation location = bucket.location(call, from);
         Logger engine = Logger.getLogger(StoreRestore.class.getName());
         engine.setLevel(Level.OFF); // This verb gives the same warnings itself.
@@ -141,7 +138,7 @@ public final class RestoreVerb implements LocalVerb, RunState {
                     moment,
                     (backup, time) ->
                             restore(call, FinishedBackup.on(backup), time).text("backup", backup.toString()),
-                    note -> call.here().say(Phrase.exactly(note)));
+                    note -> call.say(Phrase.exactly(note)));
         }
     }
 
@@ -161,7 +158,7 @@ public final class RestoreVerb implements LocalVerb, RunState {
         damaged = backup.catalogue().damaged();
         BucketOptions.warnOfDamage(call, backup);
         OptionalLong distance = bump == null ? OptionalLong.empty() : OptionalLong.of(bump);
-        Consumer<String> progress = note -> call.here().say(Phrase.exactly(note));
+        Consumer<String> progress = note -> call.say(Phrase.exactly(note));
         if (time.isEmpty()) {
             Restored whole = StoreRestore.restore(backup, data, distance, progress);
             return asOf == null ? factsOf(whole) : factsOf(new RestoredAsOf(whole, whole.backupRevision(), 0));

@@ -1,7 +1,6 @@
 package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.run.Call;
@@ -19,7 +18,7 @@ record RotationPage(CaRotation rotation, boolean concernsClients) {
     /// @param isStep whether a step was asked for
     void show(Call call, boolean isStep) throws IOException {
         Facts head = new Facts().text("stage", word(rotation.stage())).text("fingerprint", rotation.fingerprint());
-        if (call.format() != OutputFormat.table) {
+        if (!call.isTable()) {
             call.report().records(head.flag("done", rotation.done()), items());
         } else {
             call.report().records(head, nodes());
@@ -45,7 +44,7 @@ record RotationPage(CaRotation rotation, boolean concernsClients) {
         if (!rows.rows().isEmpty()) {
             call.stdout().line("");
             call.stdout().line(title);
-            call.report().records(new Facts(), rows);
+            call.report().records(rows);
         }
     }
 
@@ -74,14 +73,8 @@ record RotationPage(CaRotation rotation, boolean concernsClients) {
         Records rows = new Records("items", "kind", "name", "state", "obstacle", "user", "author", "time");
         rotation.nodes().forEach(node -> rows.row("node", node.name(), stage(node), node.obstacle(), "", "", ""));
         for (CaRotation.AwaitedCertificate each : rotation.certificates()) {
-            rows.row(
-                    "certificate",
-                    each.fingerprint(),
-                    each.connected() ? "connected" : "",
-                    "",
-                    each.user(),
-                    "",
-                    each.seen());
+            String state = each.connected() ? "connected" : "";
+            rows.row("certificate", each.fingerprint(), state, "", each.user(), "", each.seen());
         }
         for (CaRotation.RecentCredential each : rotation.credentials()) {
             rows.row(each.kind(), each.name(), "", "", each.owner(), each.author(), each.time());

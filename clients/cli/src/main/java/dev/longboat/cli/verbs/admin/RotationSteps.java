@@ -1,5 +1,8 @@
 package dev.longboat.cli.verbs.admin;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.certs.TlsFile;
 import dev.longboat.cli.contexts.Contexts;
 import dev.longboat.cli.contexts.LoginContext;
@@ -13,8 +16,6 @@ import dev.longboat.client.ClusterCalls.CaRotation.CaStage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZonedDateTime;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,9 +63,7 @@ final class RotationSteps {
         if (wanted.isEmpty() && !step.isEmpty() && !step.equals("status")) {
             throw new UsageException("'%s' is not a step: begin, trust, issue, drop or cancel", step);
         }
-        if (wanted.isPresent() && since != null) {
-            throw new UsageException("%s takes no %s", step, "--since");
-        }
+        refuseArgument(wanted.isPresent() && since != null, step, "--since");
         checkOutput();
         if (step.equals("issue") && !force && wouldLockOut(call)) {
             call.say(
@@ -83,19 +82,17 @@ final class RotationSteps {
 
     /// Refuses a file that cannot be replaced, before a step is taken.
     private void checkOutput() {
-        if (caOut != null
-                && ((Files.exists(caOut) && !Files.isRegularFile(caOut))
-                        || !Files.isWritable(caOut.toAbsolutePath().resolveSibling("")))) {
-            throw new UsageException("--ca-out: %s is not a file that can be written", caOut);
-        }
+        refuseIf(
+                caOut != null
+                        && ((Files.exists(caOut) && !Files.isRegularFile(caOut))
+                                || !Files.isWritable(caOut.toAbsolutePath().resolveSibling(""))),
+                "--ca-out: %s is not a file that can be written",
+                caOut);
     }
 
     private CaRotation status(Call call) {
         ClusterCalls cluster = call.client().cluster();
-        return since == null
-                ? cluster.caRotation()
-                : cluster.caRotation(PastTime.parse(
-                        "--since", since, ZonedDateTime.now(call.here().zone())));
+        return since == null ? cluster.caRotation() : cluster.caRotation(PastTime.parse(call, "--since", since));
     }
 
     private boolean wouldLockOut(Call call) {
@@ -111,14 +108,9 @@ final class RotationSteps {
         Contexts contexts = Contexts.of(call.here().env());
         List<LoginContext> before = contexts.all();
         for (LoginContext login : before) {
-            if (!Collections.disjoint(
-                    login.servers().all(), call.target().servers().all())) {
-                contexts.put(new LoginContext(
-                        login.name(),
-                        login.servers(),
-                        updated(login.authority(), rotation),
-                        login.user(),
-                        login.login()));
+            if (login.isForSomeOf(call.target().servers())) {
+                String authority = updated(login.authority(), rotation);
+                contexts.put(new LoginContext(login.name(), login.servers(), authority, login.user(), login.login()));
             }
         }
         if (!contexts.all().equals(before)) {

@@ -1,9 +1,10 @@
 package dev.longboat.cli.verbs.admin;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.internal.ScrubReport;
@@ -44,9 +45,7 @@ public final class ScrubVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (rate < 0) {
-            throw new UsageException("--rate %d: a rate is a number of bytes a second", rate);
-        }
+        refuseIf(rate < 0, "--rate %d: a rate is a number of bytes a second", rate);
         ScrubReport.Action wanted = ScrubReport.Action.valueOf(action.name().toUpperCase(Locale.ROOT));
         ScrubReport report = call.client().scrub(wanted, rate);
         Facts facts = Facts.listingDamage()
@@ -59,15 +58,14 @@ public final class ScrubVerb implements Verb {
                 .bytes("bytes_per_second", report.bytesPerSecond())
                 .number("findings", report.findings().size())
                 .number("healed", report.healed());
-        for (ScrubReport.Finding finding : report.findings()) {
-            facts.said(
-                    "damage",
-                    Phrase.of(
-                            "%s from byte %d: %s; keys: %s; found %s",
-                            finding.file(), finding.offset(), finding.problem(), finding.keys(), finding.found()));
-        }
+        report.findings().forEach(finding -> facts.said("damage", damage(finding)));
         call.report().facts(facts);
         return report.findings().isEmpty() ? ExitCode.OK : ExitCode.DAMAGED;
+    }
+
+    private static Phrase damage(ScrubReport.Finding it) {
+        return Phrase.of(
+                "%s from byte %d: %s; keys: %s; found %s", it.file(), it.offset(), it.problem(), it.keys(), it.found());
     }
 
     private static Phrase state(ScrubReport.State state) {

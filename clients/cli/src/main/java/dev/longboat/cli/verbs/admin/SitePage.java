@@ -2,7 +2,6 @@ package dev.longboat.cli.verbs.admin;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
@@ -13,7 +12,6 @@ import dev.longboat.client.SiteCalls.SiteLink;
 import dev.longboat.client.SiteCalls.SiteStatus;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,9 +22,9 @@ import java.util.stream.Collectors;
 record SitePage(SiteStatus status) {
     /// Writes the page, and returns the exit code that stands for the verdict.
     ExitCode show(Call call) throws IOException {
-        if (call.format() == OutputFormat.table) {
-            call.report().records(new Facts(), brief());
-            call.report().records(new Facts(), strangers());
+        if (call.isTable()) {
+            call.report().records(brief());
+            call.report().records(strangers());
             call.stdout().line(ShownText.of(status.verdict()));
             call.stdout().flush();
             if (status.conflicts() > 0 && call.here().errIsTerminal()) {
@@ -46,8 +44,7 @@ record SitePage(SiteStatus status) {
     /// Writes only the other sites, and what is shared with each.
     ExitCode list(Call call) throws IOException {
         if (status.health() == SiteStatus.Health.NO_SITE || status.health() == SiteStatus.Health.ELSEWHERE) {
-            call.say("refused: %s", ShownText.of(status.verdict()));
-            return ExitCode.REFUSED;
+            return call.fail(ExitCode.REFUSED, "refused: %s", ShownText.of(status.verdict()));
         }
         Map<String, String> grants = call.client().sites().links().stream()
                 .filter(link -> !link.granted().isEmpty() || !link.grantedHere().isEmpty())
@@ -56,12 +53,10 @@ record SitePage(SiteStatus status) {
                 ? new Records("sites", "name", "state", "share")
                 : new Records("sites", "name", "state", "share", "grants");
         for (SiteStatus.Other site : status.sites()) {
-            Object[] cells = {
-                site.name(), state(site), share(site.share()), Phrase.exactly(grants.getOrDefault(site.name(), ""))
-            };
-            rows.row(Arrays.copyOf(cells, rows.columns().size()));
+            Phrase granted = Phrase.exactly(grants.getOrDefault(site.name(), ""));
+            rows.rowOfFirst(site.name(), state(site), share(site.share()), granted);
         }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
         return ExitCode.OK;
     }
 
@@ -98,14 +93,8 @@ record SitePage(SiteStatus status) {
         Records rows =
                 new Records("sites", "name", "state", "behind", "waiting", "silent_ms", "clock_ahead_ms", "share");
         for (SiteStatus.Other site : status.sites()) {
-            rows.row(
-                    site.name(),
-                    state(site),
-                    behind(site),
-                    site.waiting(),
-                    silence(site),
-                    site.clockAhead().toMillis(),
-                    share(site.share()));
+            long ahead = site.clockAhead().toMillis();
+            rows.row(site.name(), state(site), behind(site), site.waiting(), silence(site), ahead, share(site.share()));
         }
         return rows;
     }

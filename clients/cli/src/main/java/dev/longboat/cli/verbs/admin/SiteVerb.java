@@ -1,5 +1,8 @@
 package dev.longboat.cli.verbs.admin;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.ShownText;
@@ -12,7 +15,6 @@ import dev.longboat.cli.verbs.history.ConflictTable;
 import dev.longboat.client.Grant;
 import dev.longboat.client.SiteCalls;
 import dev.longboat.client.SiteCalls.BroughtBack;
-import dev.longboat.client.SiteCalls.ConflictPage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -116,12 +118,8 @@ public final class SiteVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (ordinal != null && action != Action.bring_back) {
-            throw new UsageException("--ordinal belongs to bring-back");
-        }
-        if (ordinal != null && ordinal < 1) {
-            throw new UsageException("--ordinal is at least 1");
-        }
+        refuseIf(ordinal != null && action != Action.bring_back, "--ordinal belongs to bring-back");
+        refuseIf(ordinal != null && ordinal < 1, "--ordinal is at least 1");
         long meant = ordinal == null ? 0 : ordinal;
         if (words.size() > action.wordsMax) {
             throw new UsageException("%s takes no %s", action, words.get(action.wordsMax));
@@ -130,9 +128,7 @@ public final class SiteVerb implements Verb {
         if (!grants.isEmpty() && action != Action.add) {
             throw new UsageException("%s takes no %s", action, GrantedKeys.option(grants.getFirst()));
         }
-        if (retire && action != Action.remove) {
-            throw new UsageException("%s takes no %s", action, "--retire");
-        }
+        refuseArgument(retire && action != Action.remove, action, "--retire");
         SiteCalls sites = call.client().sites();
         return switch (action) {
             case status -> new SitePage(sites.status()).show(call);
@@ -145,20 +141,19 @@ public final class SiteVerb implements Verb {
             case remove -> changed(call, retire ? sites.retire(word(0, "NAME")) : sites.remove(word(0, "NAME")));
             case recover -> changed(call, sites.recover(word(0, "NAME")));
             case publish -> changed(call, sites.publish());
-            case conflicts -> conflicts(call, sites.conflicts(call.bytes(words.isEmpty() ? "" : words.getFirst())));
+            case conflicts ->
+                new ConflictTable(sites.conflicts(call.bytes(words.isEmpty() ? "" : words.getFirst()))).show(call);
             case bring_back -> broughtBack(call, sites.bringBack(call.key(word(0, "KEY")), word(1, "SITE"), meant));
         };
     }
 
     private String word(int index, String label) {
-        if (index >= words.size()) {
-            throw new UsageException("missing: %s", label);
-        }
+        refuseIf(index >= words.size(), "missing: %s", label);
         return words.get(index);
     }
 
     private static ExitCode invited(Call call, String introduction) throws IOException {
-        if (call.format() == OutputFormat.table) {
+        if (call.isTable()) {
             call.stdout().line(call.words().told("Run this at each of the other sites:"));
             call.stdout().line("  lbclient site add " + ShownText.of(introduction));
         } else if (call.format() == OutputFormat.raw) {
@@ -170,16 +165,11 @@ public final class SiteVerb implements Verb {
     }
 
     private static ExitCode changed(Call call, String message) throws IOException {
-        if (call.format() == OutputFormat.table) {
+        if (call.isTable()) {
             call.stdout().line(ShownText.of(message));
         } else {
             call.report().facts(new Facts().text("message", message));
         }
-        return ExitCode.OK;
-    }
-
-    private static ExitCode conflicts(Call call, ConflictPage page) throws IOException {
-        new ConflictTable(page).show(call);
         return ExitCode.OK;
     }
 

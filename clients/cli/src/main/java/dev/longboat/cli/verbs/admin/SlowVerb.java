@@ -1,11 +1,11 @@
 package dev.longboat.cli.verbs.admin;
 
+import static dev.longboat.cli.process.UsageException.requireLimit;
+
 import dev.longboat.api.Value;
-import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.TimeoutConverter;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.MonitorCalls.SlowCall;
@@ -34,9 +34,7 @@ public final class SlowVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (limit < 0) {
-            throw new UsageException("--limit: a limit is never negative: %d", limit);
-        }
+        requireLimit(limit);
         Duration least = over == null ? Duration.ZERO : TimeoutConverter.time("--over", over);
         List<SlowCall> calls = call.client().monitor().slowCalls(least, limit);
         Records rows = new Records(
@@ -53,7 +51,7 @@ public final class SlowVerb implements Verb {
                     stage(each, "read"),
                     stage(each, "send"));
         }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
         if (calls.isEmpty()) {
             call.say("no call took that long");
         }

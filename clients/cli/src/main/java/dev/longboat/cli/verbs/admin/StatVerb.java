@@ -20,7 +20,8 @@ public final class StatVerb implements Verb {
                 .stat(
                         call.client().stat(),
                         call.client().survey().prefixHorizons(),
-                        call.client().survey().waitingRules());
+                        call.client().survey().waitingRules(),
+                        call.here().zone());
         try {
             var _ = ClockVerb.warnIfAhead(call, call.client().clock().read());
         } catch (LongboatException _) {

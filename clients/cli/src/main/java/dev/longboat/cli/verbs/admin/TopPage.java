@@ -5,7 +5,6 @@ import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.output.Bars;
 import dev.longboat.cli.output.ByteCount;
-import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.LargeChanges;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.Report;
@@ -50,14 +49,12 @@ record TopPage(ServerStat stat, List<PulseSample> samples, List<LargeChange> cha
                 ByteCount.of(stat.diskBytes()),
                 Phrase.of(call.inShell() ? "Ctrl-C ends" : "q ends")));
         stdout.line("");
-        report.records(
-                new Facts(),
-                new Records("rates", "calls", "a_second", "p50_ms", "p99_ms", "last_minute")
-                        .row(cells(Phrase.of("reads"), PulseSample::reads))
-                        .row(cells(Phrase.of("writes"), PulseSample::writes)));
+        report.records(new Records("rates", "calls", "a_second", "p50_ms", "p99_ms", "last_minute")
+                .row(cells(Phrase.of("reads"), PulseSample::reads))
+                .row(cells(Phrase.of("writes"), PulseSample::writes)));
         if (!changes.isEmpty()) {
             stdout.line("").line(words.told("Large changes; lbclient undo REVISION undoes one"));
-            report.records(new Facts(), LargeChanges.rows(changes));
+            report.records(LargeChanges.rows(changes));
         }
         stdout.flush();
         return text.toString(StandardCharsets.UTF_8).lines().toList();

@@ -1,10 +1,10 @@
 package dev.longboat.cli.verbs.admin;
 
-import dev.longboat.cli.output.OutputFormat;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ShutdownGuard;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.LongboatException;
@@ -41,11 +41,9 @@ public final class TopVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (count < 0) {
-            throw new UsageException("--count: a number of seconds is never negative: %d", count);
-        }
+        refuseIf(count < 0, "--count: a number of seconds is never negative: %d", count);
         boolean isPage = call.here().outIsTerminal()
-                && (call.format() == null || call.format() == OutputFormat.table)
+                && (call.format() == null || call.isTable())
                 && !"dumb".equals(call.here().env().get("TERM"));
         try (ShutdownGuard _ = new ShutdownGuard()) {
             if (isPage) {
@@ -67,7 +65,7 @@ public final class TopVerb implements Verb {
     private void page(Call call) throws IOException {
         List<PulseSample> samples = new ArrayList<>(call.client().monitor().pulse(Instant.EPOCH));
         TopPage page = page(call, samples);
-        try (LiveScreen screen = LiveScreen.open(call)) {
+        try (LiveScreen screen = new LiveScreen(call)) {
             for (long seconds = 1; ; seconds++) {
                 screen.show(page.lines(call));
                 if (seconds == count || screen.isEndedWithin(SECOND)) {
@@ -101,7 +99,7 @@ public final class TopVerb implements Verb {
                 last = sample.time();
             }
             call.stdout().flush();
-            if (left == 0 || isInterruptedWithin(SECOND)) {
+            if (left == 0 || Polling.isInterruptedWithin(SECOND)) {
                 return;
             }
         }
@@ -110,32 +108,9 @@ public final class TopVerb implements Verb {
     private static Records row(PulseSample sample) {
         PulseSample.Rate reads = sample.reads();
         PulseSample.Rate writes = sample.writes();
-        return new Records(
-                        "seconds",
-                        "time",
-                        "reads",
-                        "read_p50_ms",
-                        "read_p99_ms",
-                        "writes",
-                        "write_p50_ms",
-                        "write_p99_ms")
-                .row(
-                        sample.time(),
-                        reads.count(),
-                        reads.p50(),
-                        reads.p99(),
-                        writes.count(),
-                        writes.p50(),
-                        writes.p99());
-    }
-
-    private static boolean isInterruptedWithin(Duration time) {
-        try {
-            Thread.sleep(time);
-            return false;
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return true;
-        }
+        Records row = new Records(
+                "seconds", "time", "reads", "read_p50_ms", "read_p99_ms", "writes", "write_p50_ms", "write_p99_ms");
+        return row.row(
+                sample.time(), reads.count(), reads.p50(), reads.p99(), writes.count(), writes.p50(), writes.p99());
     }
 }

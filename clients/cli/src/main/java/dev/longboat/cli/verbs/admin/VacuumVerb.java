@@ -8,8 +8,6 @@ import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.ClusterCalls.NodeVacuum;
 import java.io.IOException;
-import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import picocli.CommandLine.Command;
 
@@ -23,12 +21,13 @@ import picocli.CommandLine.Command;
         },
         footer = {"", "Examples:", "  lbclient trim --all && lbclient vacuum"})
 public final class VacuumVerb implements Verb {
-    private static final Duration PAUSE = Duration.ofMillis(200);
-    private static final int POLLS_PER_REPORT = 25;
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        List<NodeVacuum> nodes = await(call);
+        // Only the last response counts, because a node that is done may yet fetch a snapshot from
+        // one that is not. It then begins again.
+        List<NodeVacuum> nodes = Polling.await(
+                call.client().cluster()::vacuum, all -> running(all).isEmpty(), all -> sayProgress(call, all));
         List<NodeVacuum> left = nodes.stream()
                 .filter(node -> node.state() != NodeVacuum.State.DONE)
                 .toList();
@@ -41,29 +40,16 @@ public final class VacuumVerb implements Verb {
         return left.isEmpty() ? ExitCode.OK : ExitCode.DEGRADED;
     }
 
-    /// Only the last response counts, because a node that is done may yet fetch a snapshot from one
-    /// that is not. It then begins again.
-    private static List<NodeVacuum> await(Call call) {
-        long id = new SecureRandom().nextLong() | 1;
-        for (int poll = 1; ; poll++) {
-            List<NodeVacuum> nodes = call.client().cluster().vacuum(id);
-            List<NodeVacuum> running = nodes.stream()
-                    .filter(node -> node.state() == NodeVacuum.State.RUNNING)
-                    .toList();
-            if (running.isEmpty()) {
-                return nodes;
-            }
-            if (poll % POLLS_PER_REPORT == 0) {
-                running.forEach(node -> call.say(
-                        "%s: %s of old files left (%s)",
-                        ShownText.of(node.name()), ByteCount.of(node.bytesLeft()), ShownText.of(node.detail())));
-            }
-            try {
-                Thread.sleep(PAUSE);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-                return nodes;
-            }
+    private static List<NodeVacuum> running(List<NodeVacuum> nodes) {
+        return nodes.stream()
+                .filter(node -> node.state() == NodeVacuum.State.RUNNING)
+                .toList();
+    }
+
+    private static void sayProgress(Call call, List<NodeVacuum> nodes) {
+        for (NodeVacuum node : running(nodes)) {
+            String left = ByteCount.of(node.bytesLeft());
+            call.say("%s: %s of old files left (%s)", ShownText.of(node.name()), left, ShownText.of(node.detail()));
         }
     }
 }

@@ -120,11 +120,9 @@ public final class VerifyVerb implements LocalVerb {
         return sound ? Phrase.of("sound") : Phrase.of("damaged");
     }
 
-    private static Phrase damage(Finding finding) {
-        return finding.keys().isEmpty()
-                ? Phrase.of("%s from byte %d: %s", finding.file(), finding.offset(), finding.problem())
-                : Phrase.of(
-                        "%s from byte %d: %s; keys: %s",
-                        finding.file(), finding.offset(), finding.problem(), finding.keys());
+    private static Phrase damage(Finding it) {
+        return it.keys().isEmpty()
+                ? Phrase.of("%s from byte %d: %s", it.file(), it.offset(), it.problem())
+                : Phrase.of("%s from byte %d: %s; keys: %s", it.file(), it.offset(), it.problem(), it.keys());
     }
 }

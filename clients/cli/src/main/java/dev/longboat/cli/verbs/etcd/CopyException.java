@@ -3,22 +3,17 @@ package dev.longboat.cli.verbs.etcd;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.VerbException;
 import dev.longboat.client.LongboatException;
 import dev.longboat.etcdproto.internal.connection.EtcdException;
 import dev.longboat.etcdproto.internal.connection.Sentence;
 
 /// Ends a command that works with an etcd. The phrase says why, and what to do. Immutable.
-final class CopyException extends RuntimeException {
+final class CopyException extends VerbException {
     private static final long serialVersionUID = 1L;
 
-    private final ExitCode code;
-    private final transient Phrase phrase;
-
     CopyException(ExitCode code, Phrase phrase) {
-        super(phrase.toString());
-        this.code = code;
-        this.phrase = phrase;
+        super(code, phrase);
     }
 
     static CopyException refused(Phrase phrase) {
@@ -36,18 +31,5 @@ final class CopyException extends RuntimeException {
             case InvalidRequestException _ -> refused(why);
             default -> throw failure;
         };
-    }
-
-    ExitCode code() {
-        return code;
-    }
-
-    Phrase phrase() {
-        return phrase;
-    }
-
-    ExitCode report(Call call) {
-        call.here().say(phrase);
-        return code;
     }
 }

@@ -101,13 +101,7 @@ final class Cutover {
         long begun = sides.etcdRevision();
         long begunNanos = System.nanoTime();
         try (KeptLease lease = call.client().keepLease(LOCK_TTL);
-                LiveCopy copy = LiveCopy.open(
-                        sides,
-                        new ImportLock(
-                                sides,
-                                ImportLock.Purpose.FINISH,
-                                lease.lifetime().lease()),
-                        replace)) {
+                LiveCopy copy = LiveCopy.open(sides, lock(lease), replace)) {
             long revision = catchUp(copy, begun);
             Comparison comparison = Comparison.of(sides, revision, 0);
             Thread.sleep(QUIET_MIN.minusNanos(System.nanoTime() - begunNanos));
@@ -120,6 +114,10 @@ final class Cutover {
         } catch (InterruptedException e) {
             throw EtcdException.interrupted();
         }
+    }
+
+    private ImportLock lock(KeptLease lease) {
+        return new ImportLock(sides, ImportLock.Purpose.FINISH, lease.lifetime().lease());
     }
 
     private StoredKey stored(View view) {

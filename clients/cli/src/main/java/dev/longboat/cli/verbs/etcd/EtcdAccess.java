@@ -1,8 +1,9 @@
 package dev.longboat.cli.verbs.etcd;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.verbs.access.PasswordOption;
 import dev.longboat.etcdproto.internal.connection.EtcdConnection;
@@ -39,13 +40,9 @@ public record EtcdAccess(
     /// Returns the etcd at a URL. Nothing is sent to it yet.
     EtcdConnection connect(Call call, String location) throws IOException {
         EtcdUrl url = EtcdUrl.parse(location);
-        if (url.user().isEmpty() && password.isGiven()) {
-            throw new UsageException("--password-file needs a user: etcd://USER@HOST:PORT");
-        } else if (url.hasPassword()) {
-            throw new UsageException("others can see a password in a URL; give --password-file FILE, or type it");
-        } else if (certificate == null && key != null) {
-            throw new UsageException("%s-key needs %s-cert", flag, flag);
-        }
+        refuseIf(url.user().isEmpty() && password.isGiven(), "--password-file needs a user: etcd://USER@HOST:PORT");
+        refuseIf(url.hasPassword(), "others can see a password in a URL; give --password-file FILE, or type it");
+        refuseIf(certificate == null && key != null, "%s-key needs %s-cert", flag, flag);
         String secret = url.user().isPresent()
                 ? password.present(call, url.user().get()).text()
                 : "";

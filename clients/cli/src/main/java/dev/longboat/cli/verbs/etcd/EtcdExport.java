@@ -77,7 +77,12 @@ final class EtcdExport {
             changed = isChangedSince(comparison);
             leases.renewAll();
         } catch (LongboatException | EtcdException | CopyException e) {
-            throw stopped(CopyException.of(e));
+            CopyException why = CopyException.of(e);
+            throw new CopyException(
+                    why.code(),
+                    Phrase.of(
+                            "the export has stopped after %d keys, and resumes when it is repeated: %s",
+                            keysCopied, why.phrase()));
         }
         if (changed) {
             call.say("the server was written to during the export. Stop its writers, empty etcd, and export again");
@@ -93,14 +98,6 @@ final class EtcdExport {
                         .flag("revision_raised", isRaised)
                         .flag("source_changed", changed));
         return isRaised && !changed ? ExitCode.OK : ExitCode.DEGRADED;
-    }
-
-    private CopyException stopped(CopyException why) {
-        return new CopyException(
-                why.code(),
-                Phrase.of(
-                        "the export has stopped after %d keys, and resumes when it is repeated: %s",
-                        keysCopied, why.phrase()));
     }
 
     private void copy(Comparison comparison) {

@@ -27,8 +27,6 @@ public final class EtcdExportOptions {
     @Mixin
     private TargetOptions target = new TargetOptions();
 
-    public EtcdExportOptions() {}
-
     public boolean isGiven() {
         return url != null || target.access().isGiven();
     }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.longboat.api.Commit;
 import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
@@ -52,7 +53,6 @@ final class EtcdImport {
     private final Call call;
     private final EtcdKeys source;
     private final LongboatClient target;
-    private final ByteString prefix;
     private final long revision;
     private final CopiedLeases leases;
 
@@ -74,7 +74,6 @@ final class EtcdImport {
         this.call = call;
         this.source = sides.etcd();
         this.target = call.client();
-        this.prefix = sides.prefix();
         this.revision = sides.etcdRevision();
         this.leases = new CopiedLeases(source::timeToLive, new ServerLeases(target));
     }
@@ -156,23 +155,25 @@ final class EtcdImport {
             presentLeases.forEach(leases::resume);
             deleteDiffering();
             copy(missing);
-            copyLeasesWithoutKeys();
-            leases.renewAll();
-            return compact();
-        } catch (LongboatException | InvalidRequestException | EtcdException e) {
-            if (call.change().isOne()) {
-                call.change().sayHowToUndoPart(call.here(), CopyException.of(e).code());
+            // A lease without keys belongs to no prefix, but its holder may be about to use it.
+            if (sides.prefix().isEmpty()) {
+                leases.copyAll(source.leases());
             }
-            throw stopped(CopyException.of(e), missing.size());
+            leases.renewAll();
+            long newest = ServerStore.newestRevision(call, sides.prefix());
+            sides.server().compact(newest);
+            return newest;
+        } catch (LongboatException | InvalidRequestException | EtcdException e) {
+            CopyException why = CopyException.of(e);
+            if (call.change().isOne()) {
+                call.change().sayHowToUndoPart(call.here(), why.code());
+            }
+            throw new CopyException(
+                    why.code(),
+                    Phrase.of(
+                            "the import has stopped after %d of %d keys, and resumes when it is repeated: %s",
+                            keysCopied, missing.size(), why.phrase()));
         }
-    }
-
-    private CopyException stopped(CopyException why, long keysTotal) {
-        return new CopyException(
-                why.code(),
-                Phrase.of(
-                        "the import has stopped after %d of %d keys, and resumes when it is repeated: %s",
-                        keysCopied, keysTotal, why.phrase()));
     }
 
     private void deleteDiffering() {
@@ -218,11 +219,9 @@ final class EtcdImport {
             unanswered.add(submit(put, session));
         } else {
             awaitAll(unanswered);
-            call.change()
-                    .add(call.change()
-                            .part(false, () -> target.put(put))
-                            .written()
-                            .revision());
+            KeyVersion written =
+                    call.change().part(false, () -> target.put(put)).written();
+            call.change().add(written.revision());
             keysCopied++;
         }
     }
@@ -233,9 +232,7 @@ final class EtcdImport {
         if (change.number() > 0) {
             return session.commit(Transaction.of(write).noting(change.continuation()));
         }
-        Commit first = change.part(false, () -> target.commit(Transaction.of(write)));
-        change.add(first.changed() ? first.revision() : 0);
-        return CompletableFuture.completedFuture(first);
+        return CompletableFuture.completedFuture(change.commit(false, () -> target.commit(Transaction.of(write))));
     }
 
     private void awaitAll(Queue<CompletableFuture<?>> puts) {
@@ -247,18 +244,5 @@ final class EtcdImport {
     private void awaitFirst(Queue<CompletableFuture<?>> puts) {
         Sides.await(puts.remove());
         keysCopied++;
-    }
-
-    /// Such a lease belongs to no prefix, but its holder may be about to use it.
-    private void copyLeasesWithoutKeys() {
-        if (prefix.size() == 0) {
-            leases.copyAll(source.leases());
-        }
-    }
-
-    private long compact() {
-        long newest = ServerStore.newestRevision(call, sides.prefix());
-        sides.server().compact(newest);
-        return newest;
     }
 }

@@ -1,7 +1,8 @@
 package dev.longboat.cli.verbs.etcd;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.access.PasswordOption;
@@ -42,8 +43,6 @@ public final class EtcdImportOptions {
     @Mixin
     private PasswordOption password = new PasswordOption();
 
-    public EtcdImportOptions() {}
-
     /// Whether a source is meant to be an etcd.
     public static boolean isEtcd(String source) {
         return source.startsWith("etcd://") || source.startsWith("etcds://");
@@ -82,9 +81,7 @@ public final class EtcdImportOptions {
 
     /// Imports the keys with a prefix from the etcd at a URL.
     public ExitCode run(Call call, String url, byte[] prefix, boolean replace, boolean dryRun) throws IOException {
-        if (follow && (finish || dryRun)) {
-            throw new UsageException("give --finish and --dry-run without --follow");
-        }
+        refuseIf(follow && (finish || dryRun), "give --finish and --dry-run without --follow");
         try (EtcdConnection connection = access().connect(call, url)) {
             EtcdSource source = new EtcdSource(connection);
             Sides sides = ServerStore.sides(call, source, prefix);

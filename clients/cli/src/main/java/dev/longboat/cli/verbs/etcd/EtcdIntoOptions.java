@@ -60,8 +60,6 @@ public final class EtcdIntoOptions {
         ExitCode run(Target etcd, Runnable check) throws IOException;
     }
 
-    public EtcdIntoOptions() {}
-
     public boolean isGiven() {
         return url != null || target.access().isGiven();
     }

@@ -122,7 +122,7 @@ final class FollowingImport {
     private void pause(Phrase why, Duration time) {
         if (!why.toString().equals(told)) {
             told = why.toString();
-            call.here().say(why);
+            call.say(why);
         }
         try {
             Thread.sleep(time);

@@ -1,6 +1,6 @@
 package dev.longboat.cli.verbs.etcd;
 
-import dev.longboat.cli.verbs.keys.KeyLease;
+import dev.longboat.cli.verbs.options.LifetimeOptions;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatClient.LeasePage;
 import dev.longboat.client.LongboatException;
@@ -46,7 +46,7 @@ record ServerLeases(LongboatClient server) implements CopiedLeases.Origin, Copie
     @Override
     public void renew(long lease) {
         if (server.renew(lease).isEmpty()) {
-            throw KeyLease.missing(lease);
+            throw LifetimeOptions.missingLease(lease);
         }
     }
 }

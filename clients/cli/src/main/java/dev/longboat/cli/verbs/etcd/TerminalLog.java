@@ -21,7 +21,7 @@ record TerminalLog(Call call) implements CopyLog {
 
     @Override
     public void say(Sentence sentence) {
-        call.here().say(phrase(sentence));
+        call.say(phrase(sentence));
     }
 
     @Override

@@ -5,7 +5,6 @@ import dev.longboat.api.LogEntry;
 import dev.longboat.api.LogPage;
 import dev.longboat.api.LogQuery;
 import dev.longboat.api.Revisions;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
@@ -47,8 +46,7 @@ record ChangeLog(Call call, int limit, String by) {
                     "for older changes, add %s",
                     "--before " + rest.before() + (rest.revision() == 0 ? "" : " --rev " + rest.revision()));
         } else if (listed == 0) {
-            call.say("not found: the history has no such change of these keys");
-            return ExitCode.NOT_FOUND;
+            return call.fail(ExitCode.NOT_FOUND, "not found: the history has no such change of these keys");
         }
         return ExitCode.OK;
     }
@@ -86,7 +84,7 @@ record ChangeLog(Call call, int limit, String by) {
         for (LogEntry it : entries) {
             rows.row(
                     it.change(),
-                    call.format() == OutputFormat.table && it.revision() == it.change() ? "" : it.revision(),
+                    call.isTable() && it.revision() == it.change() ? "" : it.revision(),
                     it.time(),
                     it.author(),
                     it.onBehalfOf(),

@@ -4,7 +4,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.LeftAlone;
 import dev.longboat.api.LeftKey;
-import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
@@ -18,8 +17,8 @@ import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.client.LongboatException;
 import java.io.IOException;
+import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /// A revert that the server cannot work out by itself: one from a backup, or of only the missing
 /// keys. It shows its plan, asks, and carries it out. It keeps no state: after an interruption, a
@@ -52,12 +51,9 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
         if (whole.keys() + whole.unchanged() + whole.unknown() == 0) {
             return RevertVerb.noKeys(call);
         }
-        LeftAlone lost = new LeftAlone(
-                0,
-                whole.leftAlone().lost(),
-                0,
-                0,
-                whole.leftAlone().named().stream().filter(LeftKey::isConflict).toList());
+        List<LeftKey> named =
+                whole.leftAlone().named().stream().filter(LeftKey::isConflict).toList();
+        LeftAlone lost = new LeftAlone(0, whole.leftAlone().lost(), 0, 0, named);
         ExitCode code = run(lost, _ -> {});
         return whole.keys() + whole.unchanged() == 0 ? ExitCode.REFUSED : code;
     }
@@ -67,15 +63,13 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
         Backup backup = call.backup().orElseThrow();
         warnIfOfAnotherStore(call);
         View view = View.at(revert.revision());
-        if (call.kept(revert.keys()).stream()
-                .allMatch(part -> backup.first(RangeQuery.of(part).in(view).withoutValues())
-                        .isEmpty())) {
+        if (call.kept(revert.keys()).stream().noneMatch(part -> backup.has(part, view))) {
             call.say(
                     "refused: the backup has no such keys at revision %d; nothing was changed. If they were deleted before, name an earlier moment",
                     revert.revision());
             return ExitCode.REFUSED;
         }
-        if (!hasKeyThatCanReturn(view)) {
+        if (!call.source().hasAny(revert.keys(), view, this::canReturn)) {
             call.say("refused: all these keys had a lease in the backup, so none comes back; nothing was changed");
             return ExitCode.REFUSED;
         }
@@ -132,12 +126,9 @@ record ClientRevert(Call call, Revert revert, boolean onlyMissing, int limit, bo
         return counts.plus(new Reverted(0, 0, 0, 0, 0, 0, more));
     }
 
-    private boolean hasKeyThatCanReturn(View view) {
-        try (Stream<KeyValue> keys =
-                call.source().range(RangeQuery.of(revert.keys()).in(view).withoutValues())) {
-            return keys.anyMatch(pair -> pair.version().lease() == 0
-                    || call.source().deadline(pair.version()).isPresent());
-        }
+    private boolean canReturn(KeyValue pair) {
+        return pair.version().lease() == 0
+                || call.source().deadline(pair.version()).isPresent();
     }
 
     private void explain(Reverted planned, long bytes) {

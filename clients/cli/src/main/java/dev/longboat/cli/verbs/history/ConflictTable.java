@@ -1,21 +1,19 @@
 package dev.longboat.cli.verbs.history;
 
 import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
+import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.SiteCalls.Conflict;
 import dev.longboat.client.SiteCalls.ConflictPage;
 import java.io.IOException;
 import java.time.Instant;
-import java.util.Arrays;
 
 /// Shows conflicts, with a row for each version. Immutable.
 public record ConflictTable(ConflictPage page) {
     /// Writes winners and losers.
-    public void show(Call call) throws IOException {
+    public ExitCode show(Call call) throws IOException {
         Records brief = new Records("rivals", "key", "ordinal", "outcome", "site", "time", "value");
         Records whole = new Records(
                 "rivals",
@@ -52,13 +50,14 @@ public record ConflictTable(ConflictPage page) {
                 isReplaced = false;
             }
         }
-        call.report().records(new Facts(), call.format() == OutputFormat.table ? brief : whole);
+        call.report().records(call.isTable() ? brief : whole);
         call.stdout().flush();
         if (page.more()) {
             call.say("there are more conflicts; a longer prefix finds them");
-        } else if (page.conflicts().isEmpty() && call.format() == OutputFormat.table) {
+        } else if (page.conflicts().isEmpty() && call.isTable()) {
             call.say("no conflicts");
         }
+        return ExitCode.OK;
     }
 
     /// Writes for people the losers of one key, newest first, if there are any.
@@ -72,14 +71,13 @@ public record ConflictTable(ConflictPage page) {
         for (Conflict conflict : page.conflicts()) {
             for (Conflict.Rival loser : conflict.losers()) {
                 if (rows.rows().size() < limit && (by.isEmpty() || by.equals(loser.author()))) {
-                    Object[] cells = {conflict.ordinal(), loser.site(), time(loser), loser.author(), shown(loser)};
-                    rows.row(Arrays.copyOf(cells, rows.columns().size()));
+                    rows.rowOfFirst(conflict.ordinal(), loser.site(), time(loser), loser.author(), shown(loser));
                 }
             }
         }
         if (!rows.rows().isEmpty()) {
             call.stdout().line("").line(call.words().told("Lost in a conflict (see lbclient site bring-back):"));
-            call.report().records(new Facts(), rows);
+            call.report().records(rows);
         }
         if (page.more()) {
             call.say("the key has older conflicts than these");

@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.history;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireRevision;
+
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import dev.longboat.api.DiffQuery;
@@ -14,20 +18,16 @@ import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.GapNotice;
 import dev.longboat.cli.verbs.options.KeyChoice;
 import dev.longboat.cli.verbs.options.PastTime;
-import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.SkipOption;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import java.io.IOException;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -100,12 +100,9 @@ public final class DiffVerb implements Verb {
         }
         KeyRange range = keys.keys(call);
         if (until != null) {
-            if (with != 0) {
-                throw new UsageException("%s takes no %s", "--until", "--with-rev");
-            }
+            refuseArgument(with != 0, "--until", "--with-rev");
             with = call.server()
-                    .findRevision(PastTime.parse(
-                            "--until", until, ZonedDateTime.now(call.here().zone())))
+                    .findRevision(PastTime.parse(call, "--until", until))
                     .revision();
         }
         Optional<Key> one = keys.key(call);
@@ -113,24 +110,17 @@ public final class DiffVerb implements Verb {
     }
 
     private ExitCode ofChange(Call call, long number) throws IOException {
-        if (past.isGiven() || with != 0 || until != null) {
-            throw new UsageException("give either --change or two moments, not both");
-        } else if (number < 1) {
-            throw new UsageException("%s: revisions begin at 1, not at %d", "--change", number);
-        }
+        refuseIf(past.isGiven() || with != 0 || until != null, "give either --change or two moments, not both");
+        requireRevision("--change", number);
         KeyRange range = keys.isEmpty() ? KeyRange.all() : keys.keys(call);
         return list(call, range, number - 1, part -> DiffQuery.ofChange(part, number));
     }
 
     private ExitCode ofMany(Call call, KeyRange range) throws IOException {
-        if (!past.isGiven()) {
-            throw new UsageException("say since when: --at-rev, --as-of or --change");
-        }
+        refuseIf(!past.isGiven(), "say since when: --at-rev, --as-of or --change");
         long from = past.quietView(call).revision();
-        long to = RevisionViews.at(with).revision();
-        if (to != 0 && to < from) {
-            throw new UsageException("the second moment lies before the first");
-        }
+        long to = ViewOptions.at(with).revision();
+        refuseIf(to != 0 && to < from, "the second moment lies before the first");
         new GapNotice(call).across(range, from, to);
         return list(call, range, from, part -> DiffQuery.between(part, from, to));
     }
@@ -145,10 +135,8 @@ public final class DiffVerb implements Verb {
     }
 
     private ExitCode ofKey(Call call, Key asked) throws IOException {
-        if (keysOnly) {
-            throw new UsageException("%s takes no %s", "KEY", "--keys-only");
-        }
-        View then = RevisionViews.at(with);
+        refuseArgument(keysOnly, "KEY", "--keys-only");
+        View then = ViewOptions.at(with);
         View first = past.quietView(call);
         long oldest = LongStream.of(first.revision(), then.revision())
                 .filter(it -> it > 0)
@@ -169,7 +157,7 @@ public final class DiffVerb implements Verb {
             return call.removed(asked);
         }
         List<String> differences = differences(call.words(), ShownText.of(asked), before, now);
-        if (call.format() == OutputFormat.json || call.format() == OutputFormat.ndjson) {
+        if (call.isJson()) {
             Facts facts = new Facts().number("from_revision", revision(before)).number("to_revision", revision(now));
             now.map(pair -> pair.version().author())
                     .filter(author -> !author.isEmpty())
@@ -190,14 +178,10 @@ public final class DiffVerb implements Verb {
             KeyVersion version = now.get().version();
             return version.version() == 1
                     ? Optional.empty()
-                    : call.server().get(asked, RevisionViews.at(with).ordinalMax(version.ordinal() - 1));
+                    : call.server().get(asked, ViewOptions.at(with).ordinalMax(version.ordinal() - 1));
         }
-        List<KeyEvent> newest = call.client()
-                .history(HistoryQuery.of(asked)
-                        .in(RevisionViews.at(with))
-                        .limit(1)
-                        .withoutValues())
-                .events();
+        HistoryQuery last = new HistoryQuery(asked, ViewOptions.at(with), 0, 1, true);
+        List<KeyEvent> newest = call.client().history(last).events();
         return newest.isEmpty()
                 ? Optional.empty()
                 : call.server().get(asked, View.at(newest.getFirst().revision() - 1));

@@ -107,8 +107,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
                     ShownText.of(prefix.get()));
         }
         if (keys.within(range).isEmpty()) {
-            call.say("refused: none of these keys is copied from etcd");
-            return ExitCode.REFUSED;
+            return call.fail(ExitCode.REFUSED, "refused: none of these keys is copied from etcd");
         }
         server(call).requireCurrent(prefix.get());
         try {
@@ -122,8 +121,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     private ExitCode offer(EtcdPlan plan, Kind kind, byte[] prefix) throws IOException {
         Reverted planned = counts(plan, plan.inEtcd().planned());
         if (planned.keys() + planned.unchanged() + planned.unknown() == 0) {
-            call.say("not found: this concerns no key that is copied from etcd");
-            return ExitCode.NOT_FOUND;
+            return call.fail(ExitCode.NOT_FOUND, "not found: this concerns no key that is copied from etcd");
         }
         if (kind == Kind.WHOLE_UNDO && planned.leftAlone().conflicts() > 0 && !dryRun) {
             return stop(plan, counts(plan, List.of()));
@@ -217,26 +215,20 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
                 .left()
                 .forEach((key, why) ->
                         groups.computeIfAbsent(why, _ -> new ArrayList<>()).add(WireKeys.key(key)));
-        groups.forEach((why, keys) -> {
-            switch (why) {
-                case CHANGED ->
-                    call.say(
-                            "keys left alone, because they were written in etcd meanwhile: %d (%s)",
-                            keys.size(), Receipt.names(keys));
-                case LEASE ->
-                    call.say(
-                            "keys left alone, because they have or had a lease in etcd: %d (%s)",
-                            keys.size(), Receipt.names(keys));
-                case STAND_IN ->
-                    call.say(
-                            "keys left alone, because a salvage or a restore of the copy may have lost what they were then: %d (%s)",
-                            keys.size(), Receipt.names(keys));
-                case TOO_LARGE ->
-                    call.say(
-                            "keys left alone, because they are too large for etcd: %d (%s)",
-                            keys.size(), Receipt.names(keys));
-            }
-        });
+        groups.forEach((why, keys) -> call.say(leftAlone(why, keys.size(), Receipt.names(keys))));
+    }
+
+    private static Phrase leftAlone(EtcdRevert.Obstacle why, int keys, String names) {
+        return switch (why) {
+            case CHANGED ->
+                Phrase.of("keys left alone, because they were written in etcd meanwhile: %d (%s)", keys, names);
+            case LEASE -> Phrase.of("keys left alone, because they have or had a lease in etcd: %d (%s)", keys, names);
+            case STAND_IN ->
+                Phrase.of(
+                        "keys left alone, because a salvage or a restore of the copy may have lost what they were then: %d (%s)",
+                        keys, names);
+            case TOO_LARGE -> Phrase.of("keys left alone, because they are too large for etcd: %d (%s)", keys, names);
+        };
     }
 
     private static Reverted counts(EtcdPlan plan, List<Candidate> keys) {
@@ -245,14 +237,8 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
         List<LeftKey> inEtcd = plan.inEtcd().left().entrySet().stream()
                 .map(it -> new LeftKey(WireKeys.key(it.getKey()), reason(it.getValue())))
                 .toList();
-        return new Reverted(
-                0,
-                0,
-                created,
-                keys.size() - created - deleted,
-                deleted,
-                plan.unchanged(),
-                LeftAlone.of(inEtcd).plus(plan.passedOver()));
+        LeftAlone left = LeftAlone.of(inEtcd).plus(plan.passedOver());
+        return new Reverted(0, 0, created, keys.size() - created - deleted, deleted, plan.unchanged(), left);
     }
 
     private static LeftKey.Reason reason(EtcdRevert.Obstacle obstacle) {

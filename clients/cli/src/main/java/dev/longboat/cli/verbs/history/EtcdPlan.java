@@ -34,6 +34,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /// What an undo or a revert would write to the etcd that the server follows. It pages through the
@@ -136,12 +137,8 @@ final class EtcdPlan {
 
     /// Whether the source has any of the keys at a revision.
     boolean hadKeys(long revision) {
-        return ranges.stream().anyMatch(keys -> {
-            try (Stream<KeyValue> then = call.source()
-                    .range(RangeQuery.of(keys).in(View.at(revision)).withoutValues())) {
-                return then.anyMatch(pair -> pair.version().lease() == 0);
-            }
-        });
+        Predicate<KeyValue> canReturn = pair -> pair.version().lease() == 0;
+        return ranges.stream().anyMatch(keys -> call.source().hasAny(keys, View.at(revision), canReturn));
     }
 
     private static UndoPreview page(RevertPreview preview) {

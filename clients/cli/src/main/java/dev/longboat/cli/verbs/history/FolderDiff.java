@@ -30,11 +30,7 @@ record FolderDiff(Call call, boolean keysOnly) {
                 ? new Records("differences", "change", "key")
                 : new Records("differences", "change", "key", "before", "after");
         for (Difference it : differences) {
-            if (keysOnly) {
-                rows.row(kind(it), it.key());
-            } else {
-                rows.row(kind(it), it.key(), value(it.before()), value(it.after()));
-            }
+            rows.rowOfFirst(kind(it), it.key(), value(it.before()), value(it.after()));
         }
         return rows.withBytesIn("key", "before", "after");
     }

@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.history;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.requireLimit;
+import static dev.longboat.cli.process.UsageException.requireRevisionOrZero;
+
 import dev.longboat.api.HistoryPage;
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
@@ -7,14 +11,10 @@ import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Note;
 import dev.longboat.api.View;
-import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Detail;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Report;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.GapNotice;
@@ -77,8 +77,8 @@ public final class HistoryVerb implements Verb {
     private boolean keysOnly;
 
     @Override
-    public Target target(GlobalOptions options) {
-        return backup.target(options);
+    public boolean isLocal() {
+        return backup.isGiven();
     }
 
     @Override
@@ -88,16 +88,11 @@ public final class HistoryVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (most != null && most < 0) {
-            throw new UsageException("--limit: a limit is never negative: %d", most);
-        } else if (before < 0) {
-            throw new UsageException("%s: a revision is never negative: %d", "--before", before);
-        }
+        requireLimit(most);
+        requireRevisionOrZero("--before", before);
         KeyRange range = keys.keys(call);
         Optional<Key> one = keys.key(call);
-        if (one.isPresent() && before > 0) {
-            throw new UsageException("%s takes no %s", "KEY", "--before");
-        }
+        refuseArgument(one.isPresent() && before > 0, "KEY", "--before");
         return backup.read(
                 call,
                 past,
@@ -126,7 +121,8 @@ public final class HistoryVerb implements Verb {
         Report.Rows rows = call.report().rows(keysOnly, Detail.NOTED);
         KeyNotes notes = new KeyNotes(call.source(), asked);
         long oldest = 0;
-        long left = limit == 0 ? Long.MAX_VALUE : limit;
+        long rowsMax = limit == 0 ? Long.MAX_VALUE : limit;
+        long left = rowsMax;
         while (true) {
             for (KeyEvent event : page.events()) {
                 Note note = left == 0 ? Note.NONE : notes.at(event.revision());
@@ -149,13 +145,11 @@ public final class HistoryVerb implements Verb {
         }
         rows.end();
         new GapNotice(call).across(KeyRange.only(asked), left == 0 ? oldest - 1 : 0, view.revision());
-        if (call.format() == OutputFormat.table && view.equals(View.NEWEST) && !backup.isGiven()) {
-            new ConflictTable(call.client().sites().conflictsOf(asked))
-                    .showLosers(call, by, limit == 0 ? Long.MAX_VALUE : limit, keysOnly);
+        if (call.isTable() && view.equals(View.NEWEST) && !backup.isGiven()) {
+            new ConflictTable(call.client().sites().conflictsOf(asked)).showLosers(call, by, rowsMax, keysOnly);
         }
-        if (!by.isEmpty() && left == (limit == 0 ? Long.MAX_VALUE : limit)) {
-            call.say("%s did nothing to this key, as far back as its history is kept", by);
-            return ExitCode.NOT_FOUND;
+        if (!by.isEmpty() && left == rowsMax) {
+            return call.fail(ExitCode.NOT_FOUND, "%s did nothing to this key, as far back as its history is kept", by);
         }
         return ExitCode.OK;
     }

@@ -12,6 +12,7 @@ import dev.longboat.cli.run.Call;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Tells which keys an undo or a revert has not brought back, and why. Confined to the main thread.
 record Receipt(Call call, LeftAlone left) {
@@ -20,14 +21,14 @@ record Receipt(Call call, LeftAlone left) {
     /// Adds the number of these keys, and the number for each reason that occurs.
     Facts count(Facts facts) {
         facts.number("keys_left", left.total());
-        if (call.format() != OutputFormat.table) {
-            for (LeftKey.Reason reason : LeftKey.Reason.values()) {
-                if (count(reason) > 0) {
-                    facts.number("left_" + name(reason), count(reason));
-                }
-            }
+        if (!call.isTable()) {
+            occurring(LeftKey.Reason.values()).forEach(it -> facts.number("left_" + name(it), count(it)));
         }
         return facts;
+    }
+
+    private Stream<LeftKey.Reason> occurring(LeftKey.Reason... reasons) {
+        return Stream.of(reasons).filter(reason -> count(reason) > 0);
     }
 
     private long count(LeftKey.Reason reason) {
@@ -44,7 +45,7 @@ record Receipt(Call call, LeftAlone left) {
     }
 
     private Object word(LeftKey.Reason reason) {
-        if (call.format() != OutputFormat.table) {
+        if (!call.isTable()) {
             return name(reason);
         }
         return switch (reason) {
@@ -66,25 +67,20 @@ record Receipt(Call call, LeftAlone left) {
         left.named()
                 .forEach(it ->
                         rows.row(it.key(), word(it.reason()), it.revision() > 0 ? it.revision() : "", it.author()));
-        return call.format() == OutputFormat.table && !left.named().isEmpty() ? rows.withoutEmptyColumns() : rows;
+        return call.isTable() && !left.named().isEmpty() ? rows.withoutEmptyColumns() : rows;
     }
 
     /// Says one line for each reason that occurs.
     void explain() {
-        for (LeftKey.Reason reason : LeftKey.Reason.values()) {
-            if (count(reason) > 0) {
-                call.say("keys left alone, because %s: %d (%s)", why(reason), count(reason), names(reason));
-            }
-        }
+        occurring(LeftKey.Reason.values())
+                .forEach(it -> call.say("keys left alone, because %s: %d (%s)", why(it), count(it), names(it)));
     }
 
     /// Says what stands in the way of an undo.
     void explainConflicts() {
-        for (LeftKey.Reason reason : List.of(LeftKey.Reason.CHANGED, LeftKey.Reason.LOST)) {
-            if (count(reason) > 0) {
-                call.say("keys that cannot go back, because %s: %d (%s)", why(reason), count(reason), names(reason));
-            }
-        }
+        occurring(LeftKey.Reason.CHANGED, LeftKey.Reason.LOST)
+                .forEach(
+                        it -> call.say("keys that cannot go back, because %s: %d (%s)", why(it), count(it), names(it)));
     }
 
     private static Phrase why(LeftKey.Reason reason) {

@@ -9,6 +9,7 @@ import dev.longboat.api.RangeQuery;
 import dev.longboat.api.Revert;
 import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
+import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.StatusLine;
@@ -29,6 +30,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// What must be written to give some keys of the server the values that they had, in a backup or in
@@ -169,13 +171,9 @@ final class RevertPlan implements AutoCloseable {
 
     private static KeyValue listed(KeySource source, KeyValue pair) {
         KeyVersion it = pair.version();
-        return it.valueBytes() > LISTED_BYTES_MAX
-                ? LeftOutValue.of(
-                        it,
-                        () -> source.get(it.key(), View.at(it.revision()))
-                                .orElseThrow()
-                                .value())
-                : pair;
+        Supplier<Value> fetch =
+                () -> source.get(it.key(), View.at(it.revision())).orElseThrow().value();
+        return it.valueBytes() > LISTED_BYTES_MAX ? LeftOutValue.of(it, fetch) : pair;
     }
 
     private void add(RevertPreview.Item item, long deadlineMillis, long seen) throws IOException {

@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.history;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireLimit;
+import static dev.longboat.cli.process.UsageException.requireRevision;
+
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Note;
@@ -8,7 +12,6 @@ import dev.longboat.api.RevertPreview;
 import dev.longboat.api.Reverted;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
@@ -110,12 +113,8 @@ public final class RevertVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (!past.isGiven() && !backup.isGiven()) {
-            throw new UsageException("say to when: --at-rev or --as-of");
-        }
-        if (limit < 0) {
-            throw new UsageException("--limit: a limit is never negative: %d", limit);
-        }
+        refuseIf(!past.isGiven() && !backup.isGiven(), "say to when: --at-rev or --as-of");
+        requireLimit(limit);
         if (inEtcd) {
             note.refuse("--in-etcd");
         }
@@ -180,26 +179,20 @@ public final class RevertVerb implements Verb {
         call.change().add(reverted.change(), reverted.revision());
         ExitCode code = told(call, revert, reverted, new Receipt(call, reverted.leftAlone()).rows());
         call.stdout().flush();
-        Takeback.sayHowToUndo(call);
+        call.change().sayHowToUndoSeveral(call);
         return code;
     }
 
     /// Returns the revision after which no key may have changed; 0 if none was given.
     private long seen() {
-        if (unchangedSince == null) {
-            return 0;
-        }
-        if (unchangedSince < 1) {
-            throw new UsageException("%s: revisions begin at 1, not at %d", "--if-unchanged-since", unchangedSince);
-        }
-        return unchangedSince;
+        requireRevision("--if-unchanged-since", unchangedSince);
+        return unchangedSince == null ? 0 : unchangedSince;
     }
 
     /// Reports a revert that has met no key.
     static ExitCode noKeys(Call call) {
         if (call.skipped().isEmpty()) {
-            call.say("there are no such keys, and there were none then");
-            return ExitCode.NOT_FOUND;
+            return call.fail(ExitCode.NOT_FOUND, "there are no such keys, and there were none then");
         }
         return SkipOption.refuse(call);
     }
@@ -262,8 +255,7 @@ public final class RevertVerb implements Verb {
                             : "nothing to do for the keys that are not left out");
         }
         Facts head = facts(call, revert, reverted);
-        boolean isJson = call.format() == OutputFormat.json || call.format() == OutputFormat.ndjson;
-        if (isJson && reverted.keys() > 0 && revert.keys().single().isPresent()) {
+        if (call.isJson() && reverted.keys() > 0 && revert.keys().single().isPresent()) {
             RevertedKey key =
                     new RevertedKey(call.client(), revert.keys().single().orElseThrow());
             if (dryRun) {

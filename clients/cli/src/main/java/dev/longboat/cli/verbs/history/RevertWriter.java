@@ -4,6 +4,7 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.LeftAlone;
 import dev.longboat.api.LeftKey;
@@ -136,24 +137,19 @@ final class RevertWriter {
                 .toList();
         Transaction writes =
                 new Transaction(conditions, steps.stream().map(this::operation).toList(), List.of());
-        Commit commit = change.part(isAlone, () -> call.client().commitInBulk(writes));
+        Commit commit = change.commit(isAlone, () -> call.client().commitInBulk(writes));
         if (commit.succeeded()) {
-            change.add(commit.changed() ? commit.revision() : 0);
             steps.forEach(tally::count);
         }
         return commit.succeeded();
     }
 
     private Operation operation(Step step) {
-        return step.isDelete()
-                ? Operation.delete(step.key())
-                : Operation.put(
-                                step.key(),
-                                call.source()
-                                        .get(step.key(), view)
-                                        .orElseThrow(this::removed)
-                                        .value())
-                        .living(lifetime(step));
+        if (step.isDelete()) {
+            return Operation.delete(step.key());
+        }
+        KeyValue old = call.source().get(step.key(), view).orElseThrow(this::removed);
+        return Operation.put(step.key(), old.value()).living(lifetime(step));
     }
 
     private static Lifetime lifetime(Step step) {

@@ -40,11 +40,4 @@ final class Takeback {
         }
         status.show(Phrase.of("keys back so far: %d", keys));
     }
-
-    /// Names the change that has taken several revisions.
-    static void sayHowToUndo(Call call) {
-        if (call.change().tookSeveral()) {
-            call.change().sayHowToUndo(call.here());
-        }
-    }
 }

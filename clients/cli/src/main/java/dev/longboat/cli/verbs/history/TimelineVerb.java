@@ -1,16 +1,16 @@
 package dev.longboat.cli.verbs.history;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.PrefixHorizon;
 import dev.longboat.api.internal.Activity;
 import dev.longboat.cli.output.Bars;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.LargeChanges;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.PastTime;
@@ -70,22 +70,18 @@ public final class TimelineVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (parts < 1 || parts > 1000) {
-            throw new UsageException("--parts: 1 to 1000, not %d", parts);
-        }
+        refuseIf(parts < 1 || parts > 1000, "--parts: 1 to 1000, not %d", parts);
         ZonedDateTime now = ZonedDateTime.now(call.here().zone());
         Instant end = to.isEmpty() ? now.toInstant().plusSeconds(1) : PastTime.parse("--to", to, now);
         Instant begin = from.isEmpty() ? end.minus(USUAL) : PastTime.parse("--from", from, now);
-        if (!begin.isBefore(end)) {
-            throw new UsageException("--from is a time before --to");
-        }
+        refuseIf(!begin.isBefore(end), "--from is a time before --to");
         Activity activity = call.client().survey().activity(call.prefix(prefix), begin, end, parts);
         if (large) {
-            call.report().records(new Facts(), LargeChanges.rows(activity.large()));
-        } else if (call.format() == OutputFormat.table) {
+            call.report().records(LargeChanges.rows(activity.large()));
+        } else if (call.isTable()) {
             picture(call, activity, begin, end);
         } else {
-            call.report().records(new Facts().flag("exact", activity.isExact()), numbers(activity, begin, end));
+            call.report().records(new Facts().flag("exact", activity.isExact()), rows(activity, begin, end, false));
         }
         call.stdout().flush();
         nameForgotten(call, call.prefix(prefix), begin);
@@ -115,44 +111,34 @@ public final class TimelineVerb implements Verb {
         }
     }
 
-    private static Records numbers(Activity activity, Instant begin, Instant end) {
-        Records rows = new Records("parts", "time", "puts", "deletes");
-        for (int i = 0; i < activity.parts().size(); i++) {
-            Activity.Part part = activity.parts().get(i);
-            rows.row(beginning(i, activity, begin, end), part.puts(), part.deletes());
+    /// Returns a row for each part of the time.
+    private static Records rows(Activity activity, Instant begin, Instant end, boolean hasBars) {
+        List<Activity.Part> parts = activity.parts();
+        long most = parts.stream()
+                .mapToLong(part -> part.puts() + part.deletes())
+                .max()
+                .orElse(0);
+        Records rows = hasBars
+                ? new Records("parts", "time", "puts", "deletes", "changes")
+                : new Records("parts", "time", "puts", "deletes");
+        for (int i = 0; i < parts.size(); i++) {
+            Activity.Part part = parts.get(i);
+            Instant time = begin.plusMillis(Duration.between(begin, end).toMillis() * i / parts.size());
+            rows.rowOfFirst(
+                    time, part.puts(), part.deletes(), Bars.lying(part.puts() + part.deletes(), most, BAR_WIDTH));
         }
         return rows;
     }
 
-    /// Returns when a part of the time begins.
-    private static Instant beginning(int part, Activity activity, Instant begin, Instant end) {
-        return begin.plusMillis(Duration.between(begin, end).toMillis()
-                * part
-                / activity.parts().size());
-    }
-
     /// Draws a bar for each part of the time. Below stand the changes of many keys.
     private static void picture(Call call, Activity activity, Instant begin, Instant end) throws IOException {
-        long most = activity.parts().stream()
-                .mapToLong(part -> part.puts() + part.deletes())
-                .max()
-                .orElse(0);
-        Records rows = new Records("parts", "time", "puts", "deletes", "changes");
-        for (int i = 0; i < activity.parts().size(); i++) {
-            Activity.Part part = activity.parts().get(i);
-            rows.row(
-                    beginning(i, activity, begin, end),
-                    part.puts(),
-                    part.deletes(),
-                    Bars.lying(part.puts() + part.deletes(), most, BAR_WIDTH));
-        }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows(activity, begin, end, true));
         if (!activity.isExact()) {
             call.say("there are too many changes to count; these numbers are estimated");
         }
         if (!activity.large().isEmpty()) {
             call.stdout().line("");
-            call.report().records(new Facts(), LargeChanges.rows(activity.large()));
+            call.report().records(LargeChanges.rows(activity.large()));
         }
     }
 }

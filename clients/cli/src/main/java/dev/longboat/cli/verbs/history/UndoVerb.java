@@ -1,5 +1,8 @@
 package dev.longboat.cli.verbs.history;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireLimit;
+
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Note;
 import dev.longboat.api.Revisions;
@@ -7,9 +10,7 @@ import dev.longboat.api.Undo;
 import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.RevisionRanges;
 import dev.longboat.cli.run.SweepStoppedException;
@@ -88,13 +89,9 @@ public final class UndoVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (limit < 0) {
-            throw new UsageException("--limit: a limit is never negative: %d", limit);
-        }
+        requireLimit(limit);
         Revisions asked = RevisionRanges.parse("REVISION", revisions);
-        if ("".equals(prefix)) {
-            throw new UsageException("--prefix is empty, so nothing was changed; to mean every key, leave it out");
-        }
+        refuseIf("".equals(prefix), "--prefix is empty, so nothing was changed; to mean every key, leave it out");
         if (inEtcd) {
             note.refuse("--in-etcd");
         }
@@ -152,7 +149,7 @@ public final class UndoVerb implements Verb {
         call.report().records(call.change().describe(call, facts(undone, receipt)), receipt.rows());
         call.stdout().flush();
         ExitCode code = outcome(call, undo, undone, receipt);
-        Takeback.sayHowToUndo(call);
+        call.change().sayHowToUndoSeveral(call);
         return code;
     }
 
@@ -165,7 +162,7 @@ public final class UndoVerb implements Verb {
         if (skipsConflicts || receipt.left().conflicts() == 0) {
             throw failure;
         }
-        if (call.format() != OutputFormat.table) {
+        if (!call.isTable()) {
             Facts facts = new Facts().change(call.change().last()).number("keys_changed", keysChanged);
             call.report().records(call.change().describe(call, receipt.count(facts)), receipt.rows());
             call.stdout().flush();

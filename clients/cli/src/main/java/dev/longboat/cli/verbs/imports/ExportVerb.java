@@ -1,12 +1,11 @@
 package dev.longboat.cli.verbs.imports;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.View;
-import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.etcd.EtcdExportOptions;
 import dev.longboat.cli.verbs.options.BackupOptions;
@@ -60,15 +59,13 @@ public final class ExportVerb implements Verb {
     private EtcdExportOptions etcd = new EtcdExportOptions();
 
     @Override
-    public Target target(GlobalOptions options) {
-        return backup.target(options);
+    public boolean isLocal() {
+        return backup.isGiven();
     }
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (etcd.isGiven() && backup.isGiven()) {
-            throw new UsageException("--to copies only the present, because leases have no history");
-        }
+        refuseIf(etcd.isGiven() && backup.isGiven(), "--to copies only the present, because leases have no history");
         return skip.list(call, backup, past, call.prefix(prefix), this::export);
     }
 

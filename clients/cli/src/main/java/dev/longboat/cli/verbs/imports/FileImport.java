@@ -3,14 +3,13 @@ package dev.longboat.cli.verbs.imports;
 import dev.longboat.api.Value;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.ProcessEnvironment;
 import dev.longboat.cli.run.Call;
+import dev.longboat.cli.run.VerbException;
 import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.client.LongboatException;
 import dev.longboat.formats.FormatException;
@@ -50,7 +49,13 @@ final class FileImport {
             return ExitCode.OK;
         }
         call.change().guard();
-        return store();
+        commit();
+        facts.number("keys_copied", spool.count()).bytes("bytes", spool.bytes());
+        call.report()
+                .facts(call.change().describe(call, facts.change(call.change().revision())));
+        tellLeftovers();
+        call.change().sayHowToUndo(call.here());
+        return ExitCode.OK;
     }
 
     /// Puts what was read in the place of the keys of the prefix.
@@ -77,7 +82,7 @@ final class FileImport {
             read(call.here().in(), ProcessEnvironment.STANDARD_INPUT, reader, sink);
             return;
         }
-        Path path = new PathConverter(call.here().env()).convert(source);
+        Path path = call.path(source);
         if (!Files.isDirectory(path)) {
             try (InputStream in = Files.newInputStream(path)) {
                 read(in, source, reader, sink);
@@ -100,14 +105,14 @@ final class FileImport {
                 call.say("lines above the header were skipped: %d", summary.linesSkipped());
             }
             Stream.concat(summary.warnings().stream(), sink.warning().stream())
-                    .forEach(warning -> call.here().say(phrase(warning.kind().sentence(), warning.arguments())));
+                    .forEach(warning -> call.say(phrase(warning.kind().sentence(), warning.arguments())));
             facts.text("format", summary.format().toString());
         } catch (FormatException e) {
             throw refusal(e.line() > 0 ? name + ":" + e.line() : name, e);
         }
     }
 
-    static ImportException refusal(Object place, FormatException failure) {
+    static VerbException refusal(Object place, FormatException failure) {
         return refusal(place, phrase(failure.problem().sentence(), failure.arguments()));
     }
 
@@ -120,8 +125,8 @@ final class FileImport {
                         .toList());
     }
 
-    static ImportException refusal(Object place, Phrase why) {
-        return new ImportException(
+    static VerbException refusal(Object place, Phrase why) {
+        return new VerbException(
                 ExitCode.USAGE, Phrase.of("%s: %s; nothing was changed", ShownText.of(place.toString()), why));
     }
 
@@ -130,7 +135,7 @@ final class FileImport {
         facts.number("keys_to_copy", spool.count()).bytes("bytes", spool.bytes());
         Optional<Difference> difference = difference();
         difference.ifPresent(found -> found.count(facts));
-        if (difference.isPresent() && call.format() == OutputFormat.table) {
+        if (difference.isPresent() && call.isTable()) {
             difference.get().list(call, facts);
         } else {
             list();
@@ -173,25 +178,6 @@ final class FileImport {
         }
     }
 
-    private ExitCode store() throws IOException {
-        try {
-            commit();
-            report();
-            return ExitCode.OK;
-        } catch (ImportException e) {
-            call.here().say(e.phrase());
-            return e.code();
-        }
-    }
-
-    private void report() throws IOException {
-        facts.number("keys_copied", spool.count()).bytes("bytes", spool.bytes());
-        call.report()
-                .facts(call.change().describe(call, facts.change(call.change().revision())));
-        tellLeftovers();
-        call.change().sayHowToUndo(call.here());
-    }
-
     private void commit() throws IOException {
         try (StatusLine status = new StatusLine(call.here())) {
             BatchWriter writer = new BatchWriter(call, spool.count(), keys -> status.progress(keys, spool.count()));
@@ -201,9 +187,9 @@ final class FileImport {
                 if (writer.keysStored() == 0) {
                     throw e;
                 }
-                throw new ImportException(ExitCode.of(e), stopped(writer, String.valueOf(e.getMessage())));
+                throw new VerbException(ExitCode.of(e), stopped(writer, String.valueOf(e.getMessage())));
             } catch (InterruptedIOException | ClosedByInterruptException _) {
-                throw new ImportException(
+                throw new VerbException(
                         ExitCode.UNAVAILABLE,
                         writer.keysStored() == 0
                                 ? Phrase.of("interrupted; nothing was changed")

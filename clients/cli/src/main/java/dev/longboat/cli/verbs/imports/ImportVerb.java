@@ -1,15 +1,16 @@
 package dev.longboat.cli.verbs.imports;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Note;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.PathConverter;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.run.VerbException;
 import dev.longboat.cli.source.etcd.EtcdSnapshot;
 import dev.longboat.cli.verbs.etcd.EtcdImportOptions;
 import dev.longboat.cli.verbs.options.KeyChoice;
@@ -104,15 +105,12 @@ public final class ImportVerb implements Verb {
 
     private void requireNamedKeys(Call call) {
         if (call.options().all()) {
-            if (prefix(call).length > 0) {
-                throw new UsageException("--all is every key; leave KEY and --prefix out");
-            }
+            refuseIf(prefix(call).length > 0, "--all is every key; leave KEY and --prefix out");
         } else if (replace && !dryRun) {
             KeyChoice.requireNotEmpty("--prefix", prefix);
-            if (prefix == null) {
-                throw new UsageException(
-                        "--replace deletes the keys that the source lacks; name their --prefix, or give --all");
-            }
+            refuseIf(
+                    prefix == null,
+                    "--replace deletes the keys that the source lacks; name their --prefix, or give --all");
         }
     }
 
@@ -120,13 +118,9 @@ public final class ImportVerb implements Verb {
     public ExitCode run(Call call) throws IOException {
         requireNamedKeys(call);
         try {
-            if (EtcdImportOptions.isEtcd(source)) {
-                return fromEtcd(call);
-            }
-            return fromFile(call);
-        } catch (ImportException e) {
-            call.here().say(e.phrase());
-            return e.code();
+            return EtcdImportOptions.isEtcd(source) ? fromEtcd(call) : fromFile(call);
+        } catch (VerbException e) {
+            return e.report(call);
         }
     }
 
@@ -142,7 +136,7 @@ public final class ImportVerb implements Verb {
         try (EtcdSnapshot snapshot = SnapshotOpening.open(call, path)) {
             long keys = snapshot.count(RangeQuery.of(KeyRange.prefix(start)));
             if (keys == 0 && start.length > 0) {
-                throw new ImportException(
+                throw new VerbException(
                         ExitCode.NOT_FOUND,
                         Phrase.of(
                                 "the snapshot has no key that begins with '%s'; nothing was changed",
@@ -157,12 +151,11 @@ public final class ImportVerb implements Verb {
     }
 
     private ExitCode fromFile(Call call) throws IOException {
-        if (source.isEmpty() || source.matches("(?s)\\w+://.*")) {
-            throw new UsageException("the source must be a file, a directory, - or etcd://[USER@]HOST[:PORT]");
-        } else if (etcd.isGiven()) {
-            throw new UsageException("--follow, --finish, --password-file and --source-... are for etcd:// only");
-        }
-        Path path = new PathConverter(call.here().env()).convert(source);
+        refuseIf(
+                source.isEmpty() || source.matches("(?s)\\w+://.*"),
+                "the source must be a file, a directory, - or etcd://[USER@]HOST[:PORT]");
+        refuseIf(etcd.isGiven(), "--follow, --finish, --password-file and --source-... are for etcd:// only");
+        Path path = call.path(source);
         if (!source.equals("-") && EtcdSnapshot.isAt(path)) {
             return fromSnapshot(call, path);
         }

@@ -100,8 +100,7 @@ final class PairSpool implements PairSink, AutoCloseable {
                     Channels.newInputStream(overflow.file().position(0)), BUFFER_BYTES));
             for (long i = first.size(); i < Math.min(pairsMax, count); i++) {
                 in.readFully(head.clear().array());
-                sink.accept(new Pair(read(in, head.getInt()), read(in, head.getInt()), head.getLong())
-                        .until(head.getLong()));
+                sink.accept(new Pair(read(in, head.getInt()), read(in, head.getInt()), head.getLong(), head.getLong()));
             }
         }
     }

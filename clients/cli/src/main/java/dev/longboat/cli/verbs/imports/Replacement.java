@@ -13,6 +13,7 @@ import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Confirmation;
+import dev.longboat.cli.run.VerbException;
 import dev.longboat.cli.source.GivenKeys;
 import dev.longboat.concurrent.Transacted;
 import dev.longboat.concurrent.TransactionContext;
@@ -45,7 +46,7 @@ final class Replacement {
 
     void preview(Facts facts) throws IOException {
         danger().ifPresent(danger -> call.say("warning: %s", danger));
-        Difference difference = call.client().transactAndReport(this::compare).result();
+        Difference difference = compared();
         describe(difference, facts.number("keys_to_copy", spool.count()));
         difference.list(call, facts);
     }
@@ -65,27 +66,23 @@ final class Replacement {
     /// Reads the folder only if the answer depends on it.
     Optional<Phrase> danger() {
 
-        return ImportPlan.Danger.of(prefix, file.size())
-                .or(() -> ImportPlan.isPrefixDoubled(
-                                prefix, file.keySet().stream().map(Key::bytes))
-                        ? call.client()
-                                .transactAndReport(this::compare)
-                                .result()
-                                .plan()
-                                .danger(prefix)
-                        : Optional.empty())
-                .map(danger -> warning(danger, prefix));
+        Optional<ImportPlan.Danger> danger = ImportPlan.Danger.of(prefix, file.size());
+        if (danger.isEmpty()
+                && ImportPlan.isPrefixDoubled(prefix, file.keySet().stream().map(Key::bytes))) {
+            danger = compared().plan().danger(prefix);
+        }
+        return danger.map(it -> warning(it, prefix));
     }
 
     /// Asks at a terminal, and elsewhere refuses.
     static void confirm(Call call, Phrase danger) throws IOException {
         if (Confirmation.canBeAsked(call)) {
-            call.here().say(danger);
+            call.say(danger);
             if (Confirmation.isConfirmed(call, danger, Phrase.of("Replace the keys? Type yes: "))) {
                 return;
             }
         }
-        throw new ImportException(
+        throw new VerbException(
                 ExitCode.USAGE, Phrase.of("%s; give --yes if that is meant. Nothing was changed", danger));
     }
 
@@ -101,6 +98,10 @@ final class Replacement {
                         "the keys of the file begin with '%s' already, so --replace deletes the folder's keys and stores them with the prefix twice (export --strip-prefix avoids that)",
                         ShownText.of(prefix));
         };
+    }
+
+    private Difference compared() {
+        return call.client().transactAndReport(this::compare).result();
     }
 
     private Difference compare(TransactionContext tx) {
@@ -143,7 +144,7 @@ final class Replacement {
 
     private void requireNotCancelled() {
         if (isCancelled) {
-            throw new ImportException(ExitCode.UNAVAILABLE, Phrase.of("interrupted; nothing was changed"));
+            throw new VerbException(ExitCode.UNAVAILABLE, Phrase.of("interrupted; nothing was changed"));
         }
     }
 
@@ -157,8 +158,8 @@ final class Replacement {
         }
     }
 
-    private static ImportException tooLarge() {
-        return new ImportException(
+    private static VerbException tooLarge() {
+        return new VerbException(
                 ExitCode.REFUSED,
                 Phrase.of(
                         "--replace is one revision of at most %d keys and %d MiB, deletes included; replace smaller folders. Nothing was changed",

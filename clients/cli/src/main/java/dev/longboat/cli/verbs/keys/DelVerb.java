@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.keys;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.Note;
@@ -8,7 +10,6 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.Sweep;
 import dev.longboat.api.Transaction;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
@@ -77,26 +78,18 @@ public final class DelVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         if (call.options().all()) {
-            if (!keys.isEmpty() || prefix != null) {
-                throw new UsageException("--all is every key; leave KEY and --prefix out");
-            }
+            refuseIf(!keys.isEmpty() || prefix != null, "--all is every key; leave KEY and --prefix out");
             return deleteAll(call, "");
         }
-        if (keys.isEmpty() && prefix == null) {
-            throw new UsageException("missing: %s", "KEY");
-        }
-        if (!keys.isEmpty() && prefix != null) {
-            throw new UsageException("give either a KEY or --prefix, not both");
-        }
+        refuseIf(keys.isEmpty() && prefix == null, "missing: %s", "KEY");
+        refuseIf(!keys.isEmpty() && prefix != null, "give either a KEY or --prefix, not both");
         if (prefix != null) {
             if (!dryRun) {
                 KeyChoice.requireNotEmpty("--prefix", prefix);
             }
             return deleteAll(call, prefix);
         }
-        if (dryRun) {
-            throw new UsageException("--dry-run belongs to --prefix");
-        }
+        refuseIf(dryRun, "--dry-run belongs to --prefix");
         return deleteNamed(call);
     }
 
@@ -121,25 +114,20 @@ public final class DelVerb implements Verb {
         }
         call.report().deleted(asked, deleted);
         asked.stream().filter(key -> !deleted.contains(key)).forEach(call::notFound);
-        if (call.change().tookSeveral()) {
-            call.stdout().flush();
-            call.change().sayHowToUndo(call.here());
-        }
+        call.change().sayHowToUndoSeveral(call);
         return deleted.isEmpty() ? ExitCode.NOT_FOUND : ExitCode.OK;
     }
 
     private static void deleteGroup(Call call, List<Key> group, boolean isLast, List<Key> deleted) {
         Operation[] deletes = group.stream().map(Operation::delete).toArray(Operation[]::new);
-        List<OperationResult> results;
+        Commit commit;
         try {
-            Commit commit = call.change().part(isLast, () -> call.client().commit(Transaction.of(deletes)));
-            call.change().add(commit.changed() ? commit.revision() : 0);
-            results = commit.results();
+            commit = call.change().commit(isLast, () -> call.client().commit(Transaction.of(deletes)));
         } catch (LongboatException e) {
             throw SweepStoppedException.after(deleted.size(), e);
         }
         for (int i = 0; i < group.size(); i++) {
-            if (results.get(i) instanceof OperationResult.Delete delete && delete.keys() > 0) {
+            if (commit.results().get(i) instanceof OperationResult.Delete delete && delete.keys() > 0) {
                 deleted.add(group.get(i));
             }
         }

@@ -1,14 +1,9 @@
 package dev.longboat.cli.verbs.keys;
 
-import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
-import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.options.ListOptions;
 import java.io.IOException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// Implements `lbclient getprefix`. Confined to the main thread.
@@ -25,12 +20,9 @@ import picocli.CommandLine.Parameters;
             "  lbclient getprefix '' --count                 (all keys)",
             "  lbclient getprefix user/ -o json | jq '.[].key'"
         })
-public final class GetPrefixVerb implements Verb {
+public final class GetPrefixVerb extends ListVerb {
     @Parameters(index = "0", paramLabel = "PREFIX", description = "What the keys start with; '' is every key.")
     private String prefix = "";
-
-    @Mixin
-    private ListOptions list = new ListOptions();
 
     GetPrefixVerb with(String prefix) {
         this.prefix = prefix;
@@ -38,12 +30,7 @@ public final class GetPrefixVerb implements Verb {
     }
 
     @Override
-    public Target target(GlobalOptions options) {
-        return list.target(options);
-    }
-
-    @Override
     public ExitCode run(Call call) throws IOException {
-        return list.run(call, call.prefix(prefix));
+        return list(call, call.prefix(prefix), false);
     }
 }

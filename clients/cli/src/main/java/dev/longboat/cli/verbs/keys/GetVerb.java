@@ -1,27 +1,25 @@
 package dev.longboat.cli.verbs.keys;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
-import dev.longboat.cli.contexts.Target;
+import dev.longboat.cli.output.Detail;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Report;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.Host;
 import dev.longboat.cli.process.PartFile;
 import dev.longboat.cli.process.ShutdownGuard;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.source.ServerSource;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.FreshnessOption;
-import dev.longboat.cli.verbs.options.ListOptions;
-import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.disk.internal.Platform;
 import java.io.IOException;
@@ -98,21 +96,15 @@ public final class GetVerb implements Verb {
     }
 
     @Override
-    public Target target(GlobalOptions options) {
-        return backup.target(options);
+    public boolean isLocal() {
+        return backup.isGiven();
     }
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (keys.isEmpty() && prefix == null) {
-            throw new UsageException("missing: %s", "KEY");
-        }
-        if (!keys.isEmpty() && prefix != null) {
-            throw new UsageException("give either a KEY or --prefix, not both");
-        }
-        if (file != null && keys.size() != 1) {
-            throw new UsageException("--out takes the value of one KEY");
-        }
+        refuseIf(keys.isEmpty() && prefix == null, "missing: %s", "KEY");
+        refuseIf(!keys.isEmpty() && prefix != null, "give either a KEY or --prefix, not both");
+        refuseIf(file != null && keys.size() != 1, "--out takes the value of one KEY");
         List<KeyRange> asked = prefix != null
                 ? List.of(call.prefix(prefix))
                 : keys.stream().map(call::key).map(KeyRange::only).toList();
@@ -121,19 +113,15 @@ public final class GetVerb implements Verb {
 
     private ExitCode read(Call call) throws IOException {
         if (prefix != null) {
-            ListOptions.list(
-                    call,
-                    RangeQuery.of(call.prefix(prefix))
-                            .in(past.view(call))
-                            .valueBytesMax(call.report().valueBytesMax()),
-                    false);
+            RangeQuery query = RangeQuery.of(call.prefix(prefix)).in(past.view(call));
+            ListVerb.write(call, query.valueBytesMax(call.report().valueBytesMax()), false, Detail.PLAIN);
             return ExitCode.OK;
         }
         return keys.size() == 1 ? one(call, call.key(keys.getFirst())) : several(call);
     }
 
     private ExitCode several(Call call) throws IOException {
-        View view = past.isGiven() || backup.isGiven() ? past.view(call) : RevisionViews.at(revision(call));
+        View view = past.isGiven() || backup.isGiven() ? past.view(call) : ViewOptions.at(revision(call));
         Report.Rows rows = call.report().rows(false);
         List<Key> asked = keys.stream().map(call::key).distinct().toList();
         List<Key> missing = new ArrayList<>();
@@ -213,20 +201,15 @@ public final class GetVerb implements Verb {
                 }
                 if (found.isPresent()) {
                     PartFile.sync(part);
-                    replace(target, part);
+                    if (Files.exists(target)) {
+                        Host.here().copyPermissions(target, part);
+                    }
+                    PartFile.rename(part, target);
                 }
                 return found;
             } finally {
                 Files.deleteIfExists(part);
             }
         }
-    }
-
-    /// Puts a file in the place of another one, with the permissions of that.
-    private static void replace(Path target, Path part) throws IOException {
-        if (Files.exists(target)) {
-            Host.here().copyPermissions(target, part);
-        }
-        PartFile.rename(part, target);
     }
 }

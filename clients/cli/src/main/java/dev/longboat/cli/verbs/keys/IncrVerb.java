@@ -63,11 +63,9 @@ public final class IncrVerb implements Verb {
                 say(call, sum.result(), sum.revision());
                 return ExitCode.OK;
             } catch (NumberFormatException _) {
-                call.say("the value is not a whole number; nothing was changed");
-                return ExitCode.REFUSED;
+                return call.fail(ExitCode.REFUSED, "the value is not a whole number; nothing was changed");
             } catch (ArithmeticException _) {
-                call.say("the sum would be too large; nothing was changed");
-                return ExitCode.REFUSED;
+                return call.fail(ExitCode.REFUSED, "the sum would be too large; nothing was changed");
             } catch (LongboatException.Conflict _) {
                 // A busy counter makes the verb slow, but does not fail it.
             }
@@ -76,7 +74,7 @@ public final class IncrVerb implements Verb {
 
     /// Writes only the number for people and pipes, and also the revision for other formats.
     private static void say(Call call, long sum, long revision) throws IOException {
-        if (call.format() == OutputFormat.table || call.format() == OutputFormat.raw) {
+        if (call.isTable() || call.format() == OutputFormat.raw) {
             call.stdout().line(Long.toString(sum));
         } else {
             call.report().facts(new Facts().number("value", sum).number("revision", revision));

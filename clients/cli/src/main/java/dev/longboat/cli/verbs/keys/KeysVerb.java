@@ -1,14 +1,9 @@
 package dev.longboat.cli.verbs.keys;
 
-import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
-import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.options.ListOptions;
 import java.io.IOException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// Implements `lbclient keys`. Confined to the main thread.
@@ -23,16 +18,13 @@ import picocli.CommandLine.Parameters;
             "  lbclient keys user/ --limit 10",
             "  lbclient keys user/ --count"
         })
-public final class KeysVerb implements Verb {
+public final class KeysVerb extends ListVerb {
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "PREFIX",
             description = "What the keys start with; '' is every key.")
     private String prefix = "";
-
-    @Mixin
-    private ListOptions list = new ListOptions();
 
     KeysVerb with(String prefix) {
         this.prefix = prefix;
@@ -45,12 +37,7 @@ public final class KeysVerb implements Verb {
     }
 
     @Override
-    public Target target(GlobalOptions options) {
-        return list.target(options);
-    }
-
-    @Override
     public ExitCode run(Call call) throws IOException {
-        return list.run(call, call.prefix(prefix), true);
+        return list(call, call.prefix(prefix), true);
     }
 }

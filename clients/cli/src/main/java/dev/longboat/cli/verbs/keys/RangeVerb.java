@@ -1,14 +1,9 @@
 package dev.longboat.cli.verbs.keys;
 
-import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
-import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.options.ListOptions;
 import java.io.IOException;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// Implements `lbclient range`. Confined to the main thread.
@@ -22,23 +17,15 @@ import picocli.CommandLine.Parameters;
             "  lbclient range user/7 ''              (to the end of the store)",
             "  lbclient range a m --reverse --limit 5"
         })
-public final class RangeVerb implements Verb {
+public final class RangeVerb extends ListVerb {
     @Parameters(index = "0", paramLabel = "FROM", description = "The first key; '' is the first of the store.")
     private String from = "";
 
     @Parameters(index = "1", paramLabel = "TO", description = "The key to end before; '' is the end of the store.")
     private String to = "";
 
-    @Mixin
-    private ListOptions list = new ListOptions();
-
-    @Override
-    public Target target(GlobalOptions options) {
-        return list.target(options);
-    }
-
     @Override
     public ExitCode run(Call call) throws IOException {
-        return list.run(call, call.between(from, to));
+        return list(call, call.between(from, to), false);
     }
 }

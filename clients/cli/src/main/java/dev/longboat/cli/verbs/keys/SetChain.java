@@ -6,7 +6,6 @@ import dev.longboat.api.Condition.Is;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
-import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
@@ -75,9 +74,9 @@ final class SetChain implements Series {
                 return Optional.empty();
             }
             try {
-                Commit commit = answer.join();
-                if (commit.succeeded() && commit.results().getFirst() instanceof OperationResult.Put done) {
-                    return Optional.of(done.written());
+                Optional<KeyVersion> written = SetVerb.written(answer.join());
+                if (written.isPresent()) {
+                    return written;
                 }
             } catch (CompletionException e) {
                 if (!(e.getCause() instanceof LongboatException failure)) {

@@ -1,5 +1,9 @@
 package dev.longboat.cli.verbs.keys;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireRevision;
+
+import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Condition.Is;
 import dev.longboat.api.Key;
@@ -7,6 +11,7 @@ import dev.longboat.api.KeyVersion;
 import dev.longboat.api.Lifetime;
 import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
+import dev.longboat.api.OperationResult;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
@@ -113,12 +118,8 @@ public final class SetVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (ifAbsent && ifRevision != null) {
-            throw new UsageException("give either --if-absent or --if-rev, not both");
-        }
-        if (ifRevision != null && ifRevision < 1) {
-            throw new UsageException("%s: revisions begin at 1, not at %d", "--if-rev", ifRevision);
-        }
+        refuseIf(ifAbsent && ifRevision != null, "give either --if-absent or --if-rev, not both");
+        requireRevision("--if-rev", ifRevision);
         Optional<KeyVersion> written = call.change().whole(() -> write(call, call.key(key)));
         if (written.isPresent()) {
             call.report().written(written.get());
@@ -166,9 +167,7 @@ public final class SetVerb implements Verb {
         if (begin.length < bytesMax) {
             return set(call, to, Value.wrap(begin));
         }
-        if (conditional) {
-            throw new UsageException("under a condition only a value below %d bytes can be set", bytesMax);
-        }
+        refuseIf(conditional, "under a condition only a value below %d bytes can be set", bytesMax);
         InputStream whole = new SequenceInputStream(new ByteArrayInputStream(begin), in);
         Lifetime living = lifetime.lifetime();
         return Optional.of(
@@ -180,7 +179,13 @@ public final class SetVerb implements Verb {
         Optional<Condition> condition = condition(to);
         return condition.isEmpty()
                 ? Optional.of(link == null ? call.client().put(set).written() : link.write(call, set))
-                : SwapResult.of(
-                        call.client().commit(Transaction.when(condition.get()).then(set)));
+                : written(call.client().commit(Transaction.when(condition.get()).then(set)));
+    }
+
+    /// Returns the version that a put under a condition has written; empty if that did not hold.
+    static Optional<KeyVersion> written(Commit commit) {
+        return commit.succeeded() && commit.results().getFirst() instanceof OperationResult.Put set
+                ? Optional.of(set.written())
+                : Optional.empty();
     }
 }

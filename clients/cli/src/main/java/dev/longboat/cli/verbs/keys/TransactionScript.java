@@ -8,6 +8,7 @@ import dev.longboat.api.Lifetime;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.cli.language.Phrase;
+import dev.longboat.cli.process.TimeoutConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.shell.PipedLines;
@@ -166,7 +167,7 @@ final class TransactionScript {
 
     private static Lifetime lifetime(String option, String operand) {
         return switch (keyword(option)) {
-            case "--ttl" -> Lifetime.of(LifetimeOptions.time(option, operand));
+            case "--ttl" -> Lifetime.of(TimeoutConverter.time(option, operand));
             case "--lease" -> LifetimeOptions.ofLease(number(operand));
             default -> throw new UsageException("a key lives by --ttl or --lease, not by '%s'", option);
         };

@@ -1,16 +1,14 @@
 package dev.longboat.cli.verbs.keys;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
-import dev.longboat.cli.contexts.Target;
-import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
+import dev.longboat.api.Tally;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.RunState;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
@@ -79,28 +77,25 @@ public final class TreeVerb implements Verb, RunState {
     }
 
     @Override
-    public Target target(GlobalOptions options) {
-        return backup.target(options);
+    public boolean isLocal() {
+        return backup.isGiven();
     }
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (depth < 1 || limit < 1) {
-            throw new UsageException("--depth and --limit are at least 1");
-        }
+        refuseIf(depth < 1 || limit < 1, "--depth and --limit are at least 1");
         return backup.read(call, past, List.of(call.prefix(prefix)), this::show);
     }
 
     private ExitCode show(Call call) throws IOException {
-        boolean forPeople = call.format() == OutputFormat.table;
-        Records rows = forPeople
+        Records rows = call.isTable()
                 ? new Records("entries", "name", "keys", "bytes")
                 : new Records("entries", "depth", "prefix", "key", "keys", "value_bytes", "exact");
 
         long revision = past.view(call).revision();
         return skip.read(call, call.prefix(prefix), revision, kept -> {
-            list(kept, call.key(prefix), revision, 0, rows, forPeople);
-            call.report().records(new Facts(), rows);
+            list(kept, call.key(prefix), revision, 0, rows);
+            call.report().records(rows);
             if (isCut) {
                 call.say("there is more in some folders; --limit shows more lines");
             }
@@ -109,19 +104,19 @@ public final class TreeVerb implements Verb, RunState {
     }
 
     /// Adds the rows of a folder, and of those in it. All are read at the revision of the first.
-    private void list(Call call, Key folder, long revision, int level, Records rows, boolean forPeople) {
+    private void list(Call call, Key folder, long revision, int level, Records rows) {
         Optional<Key> named = Optional.of(folder).filter(it -> it.size() > 0);
         FolderPage page =
                 call.source().folder(new FolderQuery(named, revision, Optional.empty(), limit, false, call.leftOut()));
         for (FolderEntry entry : page.entries()) {
-            rows.row(forPeople ? shown(entry, folder, level) : cells(entry, level));
+            rows.row(call.isTable() ? shown(entry, folder, level) : cells(entry, level));
             if (entry instanceof FolderEntry.Folder inner && level + 1 < depth) {
-                list(call, inner.prefix(), page.revision(), level + 1, rows, forPeople);
+                list(call, inner.prefix(), page.revision(), level + 1, rows);
             }
         }
         if (page.next().isPresent()) {
             isCut = true;
-            if (forPeople) {
+            if (call.isTable()) {
                 rows.row(INDENT.repeat(level) + "…", "", "");
             }
         }
@@ -130,13 +125,9 @@ public final class TreeVerb implements Verb, RunState {
     private static Object[] shown(FolderEntry entry, Key folder, int level) {
         String indent = INDENT.repeat(level);
         return switch (entry) {
-            case FolderEntry.Folder inner -> {
-                String about = inner.holds().isExact() ? "" : "~";
-                yield new Object[] {
-                    indent + name(inner.prefix(), folder),
-                    about + inner.holds().keys(),
-                    about + inner.holds().valueBytes()
-                };
+            case FolderEntry.Folder(Key prefix, Tally holds, long _) -> {
+                String about = holds.isExact() ? "" : "~";
+                yield new Object[] {indent + name(prefix, folder), about + holds.keys(), about + holds.valueBytes()};
             }
             case FolderEntry.Leaf leaf ->
                 new Object[] {indent + name(leaf.event().key(), folder), "", valueBytes(leaf.event())};
@@ -153,24 +144,14 @@ public final class TreeVerb implements Verb, RunState {
 
     private static Object[] cells(FolderEntry entry, int level) {
         return switch (entry) {
-            case FolderEntry.Folder folder ->
-                new Object[] {
-                    (long) level,
-                    folder.prefix(),
-                    "",
-                    folder.holds().keys(),
-                    folder.holds().valueBytes(),
-                    folder.holds().isExact()
-                };
+            case FolderEntry.Folder(Key prefix, Tally holds, long _) ->
+                new Object[] {(long) level, prefix, "", holds.keys(), holds.valueBytes(), holds.isExact()};
             case FolderEntry.Leaf leaf ->
                 new Object[] {(long) level, "", leaf.event().key(), "", valueBytes(leaf.event()), ""};
         };
     }
 
     private static long valueBytes(KeyEvent event) {
-        return switch (event) {
-            case KeyEvent.Put put -> put.pair().version().valueBytes();
-            case KeyEvent.Deleted _ -> 0;
-        };
+        return event instanceof KeyEvent.Put put ? put.pair().version().valueBytes() : 0;
     }
 }

@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.keys;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Commit;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
@@ -14,7 +16,6 @@ import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ProcessEnvironment;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.NoteOptions;
@@ -74,37 +75,27 @@ public final class TxnVerb implements Verb {
     public ExitCode run(Call call) throws IOException {
         Transaction transaction = script(call).transaction();
         Commit result = call.change().whole(() -> call.client().commit(transaction));
-        call.report()
-                .records(
-                        head(result),
-                        results(result.succeeded() ? transaction.then() : transaction.otherwise(), result));
+        Facts head = new Facts().flag("succeeded", result.succeeded()).change(result.changed() ? result.revision() : 0);
+        List<Operation> steps = result.succeeded() ? transaction.then() : transaction.otherwise();
+        call.report().records(head, results(steps, result));
         if (result.succeeded() || !transaction.otherwise().isEmpty()) {
             return ExitCode.OK;
         }
-        call.say("a condition did not hold; nothing was changed");
-        return ExitCode.EXHAUSTED;
+        return call.fail(ExitCode.EXHAUSTED, "a condition did not hold; nothing was changed");
     }
 
     private TransactionScript script(Call call) throws IOException {
         TransactionScript script = new TransactionScript(call);
         if (file != null) {
-            if (!lines.isEmpty()) {
-                throw new UsageException("give either LINEs or --file, not both");
-            }
+            refuseIf(!lines.isEmpty(), "give either LINEs or --file, not both");
             script.read(TextReader.open(file));
         } else if (lines.equals(List.of("-"))) {
             script.read(TextReader.of(call.here().in(), ProcessEnvironment.STANDARD_INPUT));
         } else {
             script.read(lines);
         }
-        if (script.isEmpty()) {
-            throw new UsageException("missing: %s", "LINE");
-        }
+        refuseIf(script.isEmpty(), "missing: %s", "LINE");
         return script;
-    }
-
-    private static Facts head(Commit result) {
-        return new Facts().flag("succeeded", result.succeeded()).change(result.changed() ? result.revision() : 0);
     }
 
     /// Returns a row for each key that a step of the transaction returned, in order. A step that
@@ -115,18 +106,9 @@ public final class TxnVerb implements Verb {
         for (OperationResult each : result.results()) {
             Operation asked = steps.get(Math.toIntExact(step++));
             switch (each) {
-                case OperationResult.Put set -> {
-                    KeyVersion written = set.written();
-                    rows.row(step, Phrase.of("set"), written.key(), written.revision(), written.version(), "");
-                }
+                case OperationResult.Put set -> row(rows, step, Phrase.of("set"), set.written(), "");
                 case OperationResult.Increment(KeyVersion written, long sum) ->
-                    rows.row(
-                            step,
-                            Phrase.of("set"),
-                            written.key(),
-                            written.revision(),
-                            written.version(),
-                            Value.of(Long.toString(sum)));
+                    row(rows, step, Phrase.of("set"), written, Value.of(Long.toString(sum)));
                 case OperationResult.Delete delete
                 when asked instanceof Operation.Delete(KeyRange keys)
                         && keys.single().isPresent() ->
@@ -157,14 +139,12 @@ public final class TxnVerb implements Verb {
 
     private static void found(Records rows, long step, List<KeyValue> pairs) {
         for (KeyValue pair : pairs) {
-            KeyVersion version = pair.version();
-            rows.row(
-                    step,
-                    pair.value().isLoaded() ? Phrase.of("got") : Phrase.of("left out"),
-                    pair.key(),
-                    version.revision(),
-                    version.version(),
-                    pair.value().isLoaded() ? pair.value() : "");
+            boolean isLoaded = pair.value().isLoaded();
+            row(rows, step, Phrase.of(isLoaded ? "got" : "left out"), pair.version(), isLoaded ? pair.value() : "");
         }
+    }
+
+    private static void row(Records rows, long step, Phrase did, KeyVersion version, Object value) {
+        rows.row(step, did, version.key(), version.revision(), version.version(), value);
     }
 }

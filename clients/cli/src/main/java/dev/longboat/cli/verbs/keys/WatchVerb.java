@@ -1,5 +1,8 @@
 package dev.longboat.cli.verbs.keys;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireRevisionOrZero;
+
 import dev.longboat.api.Key;
 import dev.longboat.api.View;
 import dev.longboat.api.Watch;
@@ -16,10 +19,10 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ExitStatus;
 import dev.longboat.cli.process.Host;
 import dev.longboat.cli.process.ShutdownGuard;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.KeyChoice;
+import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
 import dev.longboat.client.Progress;
 import dev.longboat.disk.internal.Platform;
@@ -92,18 +95,13 @@ public final class WatchVerb implements Verb {
 
     @Override
     public ExitStatus run(Call call) throws IOException {
-        if (fromRevision < 0) {
-            throw new UsageException("%s: a revision is never negative: %d", "--from-rev", fromRevision);
-        }
-        if (count < 0) {
-            throw new UsageException("--count: a number of changes is never negative: %d", count);
-        }
+        requireRevisionOrZero("--from-rev", fromRevision);
+        refuseIf(count < 0, "--count: a number of changes is never negative: %d", count);
         List<String> reaction = command();
-        if (previous
-                && (!reaction.isEmpty()
-                        || !(call.report() instanceof TableReport || call.report() instanceof JsonReport))) {
-            throw new UsageException("--previous needs -o table, json or ndjson, and no command");
-        }
+        boolean showsPrevious = call.report() instanceof TableReport || call.report() instanceof JsonReport;
+        refuseIf(
+                previous && !(reaction.isEmpty() && showsPrevious),
+                "--previous needs -o table, json or ndjson, and no command");
         WatchQuery query = WatchQuery.of(keys.keys(call)).from(fromRevision);
         query = previous ? query.withPrevious() : query;
         query = keysOnly ? query.withoutValues() : query;
@@ -136,12 +134,11 @@ public final class WatchVerb implements Verb {
     }
 
     private Watch open(Call call, WatchQuery query) {
+        LongboatClient client = call.client();
         return forever
-                ? call.client()
-                        .watchForever(
-                                query,
-                                lost -> call.say("waiting for the server: %s", String.valueOf(lost.getMessage())))
-                : call.client().watch(query);
+                ? client.watchForever(
+                        query, lost -> call.say("waiting for the server: %s", String.valueOf(lost.getMessage())))
+                : client.watch(query);
     }
 
     @Override

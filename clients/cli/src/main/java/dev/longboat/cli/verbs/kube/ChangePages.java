@@ -1,8 +1,6 @@
 package dev.longboat.cli.verbs.kube;
 
 import dev.longboat.cli.language.Phrase;
-import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
@@ -37,7 +35,7 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
     ExitCode changes(Reach reach, Selection selection, int limit, String options) throws IOException {
         List<Burst> bursts = Burst.list(storage, reach.after(), selection, progress);
         progress.clear();
-        if (call.format() == OutputFormat.table) {
+        if (call.isTable()) {
             for (Burst burst : bursts) {
                 show(burst, limit);
             }
@@ -56,9 +54,9 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
                                 it.key().namespace(),
                                 it.key().name(),
                                 it.manager(),
-                                fields(call, it.fields())));
+                                fields(it.fields())));
             }
-            call.report().records(new Facts(), rows);
+            call.report().records(rows);
         }
         close(reach, bursts.isEmpty(), Phrase.of("no object has changed since then; --since looks further back"));
         if (bursts.stream().anyMatch(Burst::canBeUndone)) {
@@ -86,14 +84,11 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
                         it.key().namespace(),
                         it.key().name(),
                         it.manager(),
-                        fields(call, it.fields())));
-        call.report().records(new Facts(), rows);
+                        fields(it.fields())));
+        call.report().records(rows);
         if (burst.changes().size() > limit) {
-            call.stdout()
-                    .line(call.words()
-                            .told(
-                                    "and %d more; --limit 0 lists all",
-                                    burst.changes().size() - limit));
+            int more = burst.changes().size() - limit;
+            call.stdout().line(call.words().told("and %d more; --limit 0 lists all", more));
         }
         call.stdout().line("");
     }
@@ -111,7 +106,7 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
                     word(gone.state()));
         }
         progress.clear();
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
         close(reach, rows.rows().isEmpty(), Phrase.of("no object is gone since then; --since looks further back"));
         return ExitCode.OK;
     }
@@ -128,15 +123,15 @@ record ChangePages(Call call, Storage storage, KubeProgress progress) {
         if (isEmpty && !storage.hasKeys()) {
             call.say("there is no key below %s; check the server and --etcd-prefix", storage.prefix());
         } else if (isEmpty && limits.isEmpty()) {
-            call.here().say(nothing);
+            call.say(nothing);
         }
         ForgottenFolders.at(storage, reach.after()).notice().ifPresent(limits::add);
-        limits.stream().map(ObjectPages::phrase).forEach(call.here()::say);
+        ObjectPages.say(call, limits);
     }
 
     /// Joins the names of fields. A table has only the first few.
-    static String fields(Call call, List<String> fields) {
-        return call.format() == OutputFormat.table && fields.size() > FIELDS_SHOWN_MAX
+    private String fields(List<String> fields) {
+        return call.isTable() && fields.size() > FIELDS_SHOWN_MAX
                 ? String.join(", ", fields.subList(0, FIELDS_SHOWN_MAX)) + ", +" + (fields.size() - FIELDS_SHOWN_MAX)
                 : String.join(", ", fields);
     }

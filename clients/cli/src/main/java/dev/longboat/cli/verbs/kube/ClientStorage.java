@@ -1,6 +1,5 @@
 package dev.longboat.cli.verbs.kube;
 
-import dev.longboat.api.Commit;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeQuery;
@@ -167,10 +166,7 @@ final class ClientStorage extends SourceStorage implements Target {
     @Override
     public Target.Outcome commit(List<Write> writes) {
         change.guard();
-        return Target.commitIn(writes, this::key, transaction -> {
-            Commit commit = change.part(false, () -> client.commit(transaction));
-            change.add(commit.changed() ? commit.revision() : 0);
-            return commit;
-        });
+        return Target.commitIn(
+                writes, this::key, transaction -> change.commit(false, () -> client.commit(transaction)));
     }
 }

@@ -1,17 +1,17 @@
 package dev.longboat.cli.verbs.kube;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireLimit;
+
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.Note;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.etcd.EtcdIntoOptions;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.NoteOptions;
-import dev.longboat.cli.verbs.options.RevisionViews;
 import dev.longboat.cli.verbs.options.ViewOptions;
 import dev.longboat.client.LongboatException;
 import dev.longboat.kube.CopyState;
@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -210,8 +211,8 @@ public final class KubeVerb implements Verb {
     }
 
     @Override
-    public dev.longboat.cli.contexts.Target target(GlobalOptions options) {
-        return writesToServer() ? options.target() : backup.target(options);
+    public boolean isLocal() {
+        return !writesToServer() && backup.isGiven();
     }
 
     private boolean writesToServer() {
@@ -250,13 +251,13 @@ public final class KubeVerb implements Verb {
                     pages.diff(
                             object(storage),
                             past.view(call).revision(),
-                            RevisionViews.at(with).revision());
+                            ViewOptions.at(with).revision());
                 case deleted -> lists.deleted(span.since(call), selection(storage));
                 case changes ->
                     lists.changes(
                             span.start(call, storage),
                             selection(storage),
-                            limitOr(call.format() == OutputFormat.table ? BURST_LIMIT : Integer.MAX_VALUE),
+                            limitOr(call.isTable() ? BURST_LIMIT : Integer.MAX_VALUE),
                             (" " + kind + " " + name).stripTrailing()
                                     + given("--namespace --selector --etcd-prefix " + BackupOptions.NAMES));
                 case restore, undo ->
@@ -267,17 +268,14 @@ public final class KubeVerb implements Verb {
         } catch (CancellationException _) {
             return ExitCode.UNAVAILABLE;
         } catch (KubeException e) {
-            call.here().say(ObjectPages.phrase(e.notice()));
+            call.say(ObjectPages.phrase(e.notice()));
             if (e.notice().dependsOnHistory()) {
                 pages.sayGaps(0, 0);
-                ForgottenFolders.at(storage, storage.oldestRevision())
-                        .notice()
-                        .map(ObjectPages::phrase)
-                        .ifPresent(call.here()::say);
-                Reach.toRevision(storage, 0, Instant.now())
-                        .limit()
-                        .map(ObjectPages::phrase)
-                        .ifPresent(call.here()::say);
+                ObjectPages.say(
+                        call,
+                        ForgottenFolders.at(storage, storage.oldestRevision()).notice());
+                ObjectPages.say(
+                        call, Reach.toRevision(storage, 0, Instant.now()).limit());
             }
             return switch (e.notice().reason()) {
                 case UNKNOWN_KIND, AMBIGUOUS_KIND, BAD_SELECTOR, BAD_EXCLUSION -> ExitCode.USAGE;
@@ -296,9 +294,7 @@ public final class KubeVerb implements Verb {
                     call, source, (etcd, check) -> takeBack(call, source, etcd, check, progress));
         }
         ExitCode code = takeBack(call, source, server, () -> requireNoCopy(call, server), progress);
-        if (call.change().tookSeveral()) {
-            call.change().sayHowToUndo(call.here());
-        }
+        call.change().sayHowToUndoSeveral(call);
         return code;
     }
 
@@ -354,20 +350,21 @@ public final class KubeVerb implements Verb {
                 throw new KubeException(Reason.LIVE_COPY.of());
             }
             call.say("warning: %s", ObjectPages.phrase(Reason.LIVE_COPY.of()));
-            CopyState.end(storage).map(ObjectPages::phrase).ifPresent(call.here()::say);
+            ObjectPages.say(call, CopyState.end(storage));
         }
     }
 
     /// Returns those of some options that were given, as they would be typed again.
     private String given(String options) {
         return matched(options)
-                .map(option -> spec.findOption(option).arity().max() == 0
-                        ? " " + option
-                        : " " + option + " "
-                                + Notice.quoted(spec.findOption(option)
-                                        .originalStringValues()
-                                        .getLast()))
+                .map(name -> " " + name + typedValue(spec.findOption(name)))
                 .collect(Collectors.joining());
+    }
+
+    private static String typedValue(OptionSpec option) {
+        return option.arity().max() == 0
+                ? ""
+                : " " + Notice.quoted(option.originalStringValues().getLast());
     }
 
     private Stream<String> matched(String options) {
@@ -380,21 +377,18 @@ public final class KubeVerb implements Verb {
 
     private void checkOptions() {
         new TreeMap<>(TAKEN_BY)
-                .forEach((options, actions) -> matched(options).forEach(option -> {
-                    if (!actions.contains(action)) {
-                        throw new UsageException("%s does not belong to %s", option, action);
-                    }
-                }));
+                .forEach((options, actions) -> matched(options)
+                        .forEach(option ->
+                                refuseIf(!actions.contains(action), "%s does not belong to %s", option, action)));
         span.check(action == Action.undo);
         // An empty variable in a script must not widen an undo to the whole cluster.
-        if (action == Action.undo
-                && spec.commandLine().getParseResult().matchedArgs().stream()
-                        .anyMatch(word -> word.originalStringValues().contains("") && word.type() == String.class)) {
-            throw new UsageException("an argument is empty; to undo in the whole cluster, leave it out");
-        }
-        if (limit != null && limit < 0) {
-            throw new UsageException("--limit: a limit is never negative: %d", limit);
-        }
+        refuseIf(
+                action == Action.undo
+                        && spec.commandLine().getParseResult().matchedArgs().stream()
+                                .anyMatch(word ->
+                                        word.originalStringValues().contains("") && word.type() == String.class),
+                "an argument is empty; to undo in the whole cluster, leave it out");
+        requireLimit(limit);
     }
 
     private ObjectKey object(Storage storage) {

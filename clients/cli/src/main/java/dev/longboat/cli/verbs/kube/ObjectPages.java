@@ -47,7 +47,11 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
     }
 
     static void say(Call call, List<Notice> notices) {
-        notices.stream().map(ObjectPages::phrase).forEach(call.here()::say);
+        notices.stream().map(ObjectPages::phrase).forEach(call::say);
+    }
+
+    static void say(Call call, Optional<Notice> notice) {
+        notice.map(ObjectPages::phrase).ifPresent(call::say);
     }
 
     /// @param time what the revision stands for, if a time was given
@@ -61,7 +65,7 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
             return missing(key, revision);
         }
         KubeObject object = readable(version);
-        if (isJson()) {
+        if (call.isJson()) {
             call.stdout().line(rendering.json(object, call.format() == OutputFormat.json));
         } else {
             call.stdout().text(rendering.yaml(object, KubeObject.ABSENT));
@@ -102,7 +106,7 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
             rows.row(
                     version.revision(), time(Instant.ofEpochMilli(version.stampMs())), change(version, object), detail);
         }
-        call.report().records(new Facts(), rows);
+        call.report().records(rows);
         call.stdout().flush();
         sayGaps(oldest - 1, revision);
         if (next.isPresent()) {
@@ -141,14 +145,11 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
         List<String> right = rendering.yaml(after, before).lines().toList();
         List<String> lines = UnifiedDiffUtils.generateUnifiedDiff(
                 title(key, older), title(key, newer), left, DiffUtils.diff(left, right), CONTEXT_LINES);
-        if (isJson()) {
-            call.report()
-                    .facts(new Facts()
-                            .number(
-                                    "from_revision",
-                                    older.map(Version::revision).orElse(0L))
-                            .number("to_revision", newer.map(Version::revision).orElse(0L))
-                            .text("diff", String.join("\n", lines)));
+        if (call.isJson()) {
+            Facts facts = new Facts()
+                    .number("from_revision", older.map(Version::revision).orElse(0L))
+                    .number("to_revision", newer.map(Version::revision).orElse(0L));
+            call.report().facts(facts.text("diff", String.join("\n", lines)));
         } else if (!lines.isEmpty()) {
             call.stdout().line(String.join("\n", lines));
         }
@@ -184,14 +185,10 @@ record ObjectPages(Call call, Storage storage, Rendering rendering) {
 
     private void sayWhatIsHidden(KubeObject object) throws IOException {
         call.stdout().flush();
-        object.notice().map(ObjectPages::phrase).ifPresent(call.here()::say);
+        say(call, object.notice());
         if (rendering.masks(object)) {
             call.say("secrets are masked; --show-secrets shows them");
         }
-    }
-
-    private boolean isJson() {
-        return call.format() == OutputFormat.json || call.format() == OutputFormat.ndjson;
     }
 
     private static long after(long revision) {

@@ -2,7 +2,6 @@ package dev.longboat.cli.verbs.kube;
 
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
-import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
@@ -51,8 +50,7 @@ record RestoreDialog(
             plan = planner.get();
             progress.clear();
             if (!plan.fingerprint().equals(shown)) {
-                call.say("the plan has changed meanwhile; nothing was done");
-                return ExitCode.EXHAUSTED;
+                return call.fail(ExitCode.EXHAUSTED, "the plan has changed meanwhile; nothing was done");
             }
         }
         return carryOut(plan);
@@ -94,7 +92,7 @@ record RestoreDialog(
                     key.namespace(),
                     key.name(),
                     item.notice()
-                            .<Object>map(it -> call.format() == OutputFormat.table ? brief(it, footnotes) : phrase(it))
+                            .<Object>map(it -> call.isTable() ? brief(it, footnotes) : phrase(it))
                             .orElse(""),
                     String.join(", ", item.fields()));
         }
@@ -102,7 +100,7 @@ record RestoreDialog(
         Stream.concat(plan.warnings().stream(), plan.elsewhere().stream())
                 .forEach(it -> notices.row(it.reason().name(), phrase(it)));
         Facts head = new Facts().number("to_revision", plan.moment()).number("objects_to_restore", plan.count());
-        if (call.format() == OutputFormat.table) {
+        if (call.isTable()) {
             call.report().records(head, rows);
             for (String footnote : footnotes) {
                 call.stdout().line(footnote);
@@ -140,7 +138,7 @@ record RestoreDialog(
                 .add(item.key()));
         byReason.forEach(
                 (why, keys) -> call.say("not as it was: %s: %s", ShownText.of(ObjectKey.names(keys)), phrase(why)));
-        plan.elsewhere().forEach(notice -> call.here().say(phrase(notice)));
+        plan.elsewhere().forEach(notice -> call.say(phrase(notice)));
     }
 
     private Phrase phrase(Notice notice) {

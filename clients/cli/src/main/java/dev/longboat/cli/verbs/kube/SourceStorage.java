@@ -63,10 +63,10 @@ abstract class SourceStorage implements Storage {
 
     @Override
     public boolean hasKeyWithoutLease(String folder) {
-        try (Stream<KeyValue> keys =
-                source.range(RangeQuery.of(KeyRange.prefix(absolute(folder))).withoutValues())) {
-            return keys.anyMatch(pair -> pair.version().lease() == 0);
-        }
+        return source.hasAny(
+                KeyRange.prefix(absolute(folder)),
+                View.NEWEST,
+                pair -> pair.version().lease() == 0);
     }
 
     @Override

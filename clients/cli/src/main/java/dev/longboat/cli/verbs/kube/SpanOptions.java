@@ -1,5 +1,8 @@
 package dev.longboat.cli.verbs.kube;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireRevision;
+
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.RunState;
@@ -13,12 +16,11 @@ import dev.longboat.kube.Selection;
 import dev.longboat.kube.Span;
 import dev.longboat.kube.Storage;
 import java.time.Instant;
-import java.time.ZonedDateTime;
 import java.time.temporal.ChronoField;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -58,20 +60,16 @@ final class SpanOptions implements RunState {
 
     /// Fails if the options contradict each other, or name no start where one is needed.
     void check(boolean needsStart) {
-        long starts = Stream.<@Nullable Object>of(since, after, burst)
-                .filter(Objects::nonNull)
-                .count();
-        if (starts > 1 || (needsStart && starts == 0)) {
-            throw new UsageException(
-                    "give one of --burst, --since and --after-rev; lbclient kube changes lists the bursts");
-        } else if (Stream.<@Nullable Object>of(until, untilRevision, burst)
-                        .filter(Objects::nonNull)
-                        .count()
-                > 1) {
-            throw new UsageException("give only one of --burst, --until and --until-rev");
-        } else if (after != null && after < 1) {
-            throw new UsageException("%s: revisions begin at 1, not at %d", "--after-rev", after);
-        }
+        long starts = given(since, after, burst);
+        refuseIf(
+                starts > 1 || (needsStart && starts == 0),
+                "give one of --burst, --since and --after-rev; lbclient kube changes lists the bursts");
+        refuseIf(given(until, untilRevision, burst) > 1, "give only one of --burst, --until and --until-rev");
+        requireRevision("--after-rev", after);
+    }
+
+    private static long given(@Nullable Object... options) {
+        return Arrays.stream(options).filter(Objects::nonNull).count();
     }
 
     /// The last hour means nothing in a backup, so there the default is all of its history.
@@ -140,8 +138,6 @@ final class SpanOptions implements RunState {
 
     private Instant time(Call call, String option, String text) {
         call.requireTimes(option);
-        return times.computeIfAbsent(
-                option,
-                _ -> PastTime.parse(option, text, ZonedDateTime.now(call.here().zone())));
+        return times.computeIfAbsent(option, _ -> PastTime.parse(call, option, text));
     }
 }

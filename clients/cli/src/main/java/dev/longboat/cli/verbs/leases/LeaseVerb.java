@@ -1,16 +1,19 @@
 package dev.longboat.cli.verbs.leases;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.required;
+
 import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.Records;
 import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.TimeoutConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.SweepStoppedException;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.keys.KeyLease;
 import dev.longboat.cli.verbs.options.LifetimeOptions;
 import dev.longboat.client.LongboatClient.LeaseKeys;
 import dev.longboat.client.LongboatClient.LeasePage;
@@ -69,9 +72,7 @@ public final class LeaseVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (id != 0 && action != Action.grant) {
-            throw new UsageException("--id belongs to grant");
-        }
+        refuseIf(id != 0 && action != Action.grant, "--id belongs to grant");
         switch (action) {
             case grant -> grant(call);
             case renew -> call.report().facts(new Facts().milliseconds("ttl_ms", renew(call, lease())));
@@ -83,19 +84,16 @@ public final class LeaseVerb implements Verb {
     }
 
     private void grant(Call call) throws IOException {
-        if (subject == null) {
-            throw new UsageException("missing: %s", "TIME");
-        }
-        Lease lease = call.client().grant(id, LifetimeOptions.time("TIME", subject));
+        Lease lease = call.client().grant(id, TimeoutConverter.time("TIME", required(subject, "TIME")));
         call.report().facts(facts(lease));
     }
 
     private static Duration renew(Call call, long id) {
-        return call.client().renew(id).orElseThrow(() -> KeyLease.missing(id));
+        return call.client().renew(id).orElseThrow(() -> LifetimeOptions.missingLease(id));
     }
 
     private static LeaseKeys page(Call call, long id, Optional<Key> after) {
-        return call.client().lease(id, after, PAGE).orElseThrow(() -> KeyLease.missing(id));
+        return call.client().lease(id, after, PAGE).orElseThrow(() -> LifetimeOptions.missingLease(id));
     }
 
     private static long revoke(Call call, long id) {
@@ -119,43 +117,36 @@ public final class LeaseVerb implements Verb {
         LeaseStatus status = page.status();
         Facts head = facts(status.lease()).milliseconds("remaining_ms", status.remaining());
         Records keys = new Records("keys", "key");
-        while (true) {
-            page.keys().forEach(keys::row);
-            if (!page.more()) {
-                break;
-            }
+        page.keys().forEach(keys::row);
+        while (page.more()) {
             page = page(call, id, Optional.of(page.keys().getLast()));
+            page.keys().forEach(keys::row);
         }
         call.report().records(head, keys);
     }
 
     private void list(Call call) throws IOException {
-        if (subject != null) {
-            throw new UsageException("list takes no %s", subject);
-        }
+        refuseIf(subject != null, "list takes no %s", subject);
         Records leases = new Records("leases", "lease", "ttl_ms", "remaining_ms", "revision");
-        LeasePage page = call.client().leases(0, PAGE);
-        while (true) {
+        long after = 0;
+        LeasePage page;
+        do {
+            page = call.client().leases(after, PAGE);
             for (LeaseStatus each : page.leases()) {
                 Lease lease = each.lease();
                 leases.row(lease.id(), lease.ttl().toMillis(), each.remaining().toMillis(), lease.revision());
+                after = lease.id();
             }
-            if (!page.more()) {
-                break;
-            }
-            page = call.client().leases(page.leases().getLast().lease().id(), PAGE);
-        }
-        call.report().records(new Facts(), leases);
+        } while (page.more());
+        call.report().records(leases);
     }
 
     private long lease() {
-        if (subject == null) {
-            throw new UsageException("missing: %s", "ID");
-        }
+        String text = required(subject, "ID");
         try {
-            return Long.parseLong(subject);
+            return Long.parseLong(text);
         } catch (NumberFormatException _) {
-            throw new UsageException("%s: '%s' is not a whole number", "ID", subject);
+            throw new UsageException("%s: '%s' is not a whole number", "ID", text);
         }
     }
 }

@@ -4,10 +4,10 @@ import dev.longboat.cli.process.ChildProcess;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.ExitStatus;
 import dev.longboat.cli.process.ShutdownGuard;
+import dev.longboat.cli.process.TimeoutConverter;
 import dev.longboat.cli.process.Watchdog;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.options.LifetimeOptions;
 import dev.longboat.client.LongboatException;
 import dev.longboat.concurrent.FencedLock;
 import dev.longboat.concurrent.LockLostException;
@@ -66,13 +66,12 @@ public final class LockVerb implements Verb {
     @Override
     public ExitStatus run(Call call) throws IOException {
         byte[] key = call.bytes(name);
-        Duration time = LifetimeOptions.time("--ttl", ttl);
+        Duration time = TimeoutConverter.time("--ttl", ttl);
         Duration timeout = noWait ? Duration.ZERO : ChronoUnit.FOREVER.getDuration();
         try (ShutdownGuard _ = new ShutdownGuard()) {
             Optional<FencedLock> lock = call.client().tryLock(key, timeout, time);
             if (lock.isEmpty()) {
-                call.say("somebody else has the lock; the command was not run");
-                return ExitCode.EXHAUSTED;
+                return call.fail(ExitCode.EXHAUSTED, "somebody else has the lock; the command was not run");
             }
             try {
                 return runHolding(call, lock.get());
@@ -81,15 +80,13 @@ public final class LockVerb implements Verb {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            call.say("interrupted; nothing was changed");
-            return ExitCode.UNAVAILABLE;
+            return call.fail(ExitCode.UNAVAILABLE, "interrupted; nothing was changed");
         }
     }
 
     private ExitStatus runHolding(Call call, FencedLock lock) throws IOException {
         if (!lock.isHeld()) { // The answer may have come late.
-            call.say("the lock was lost at once; the command was not run");
-            return ExitCode.EXHAUSTED;
+            return call.fail(ExitCode.EXHAUSTED, "the lock was lost at once; the command was not run");
         }
         ChildProcess program = ChildProcess.start(
                 call.here(), command, Map.of("LONGBOAT_REVISION", Long.toString(lock.token())), input(call));
@@ -99,12 +96,10 @@ public final class LockVerb implements Verb {
             ExitStatus ended = program.await();
             if (lock.lost().isDone()) {
                 stopped.join();
-                call.say("the lock was lost, and the command was stopped");
-                return ExitCode.EXHAUSTED;
+                return call.fail(ExitCode.EXHAUSTED, "the lock was lost, and the command was stopped");
             }
             if (isLost(lock)) {
-                call.say("the lock was lost before the command ended");
-                return ExitCode.EXHAUSTED;
+                return call.fail(ExitCode.EXHAUSTED, "the lock was lost before the command ended");
             }
             return ended;
         }

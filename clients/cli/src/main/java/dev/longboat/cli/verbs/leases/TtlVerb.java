@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.leases;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Commit;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Condition.Is;
@@ -16,11 +18,10 @@ import dev.longboat.api.View;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
+import dev.longboat.cli.process.TimeoutConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
-import dev.longboat.cli.verbs.keys.KeyLease;
-import dev.longboat.cli.verbs.options.LifetimeOptions;
 import dev.longboat.cli.verbs.options.NoteOptions;
 import dev.longboat.client.SiteCalls.KeySharing;
 import java.io.IOException;
@@ -75,9 +76,8 @@ public final class TtlVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (time != null && none) {
-            throw new UsageException("give either a TIME or --none, not both");
-        } else if (time == null && !none) {
+        refuseIf(time != null && none, "give either a TIME or --none, not both");
+        if (time == null && !none) {
             note.refuse("ttl KEY");
         }
         Key asked = call.key(key);
@@ -86,13 +86,16 @@ public final class TtlVerb implements Verb {
             return call.notFound(asked);
         }
         if (time != null) {
-            return change(call, now.get(), Lifetime.of(LifetimeOptions.time("TIME", time)));
+            return change(call, now.get(), Lifetime.of(TimeoutConverter.time("TIME", time)));
         }
         return none ? change(call, now.get(), Lifetime.UNLIMITED) : show(call, now.get());
     }
 
     private static ExitCode show(Call call, KeyVersion now) throws IOException {
-        Optional<LeaseStatus> lease = KeyLease.of(call, now);
+        // Another lease may have the id of one that has ended.
+        Optional<LeaseStatus> lease = now.lease() == 0
+                ? Optional.empty()
+                : call.client().lease(now.lease()).filter(found -> found.lease().holds(now));
         if (lease.isEmpty() && now.lease() != 0) { // The key may have ended meanwhile.
             Optional<KeyVersion> again = call.client().version(now.key(), View.NEWEST);
             if (!again.equals(Optional.of(now))) {
@@ -135,11 +138,9 @@ public final class TtlVerb implements Verb {
             return changedMeanwhile(call);
         }
         long revision = seen.get().version().revision();
-        Commit result = call.change()
-                .whole(() -> call.client()
-                        .commit(Transaction.when(Condition.on(now.key()).revision(Is.EQUAL, revision))
-                                .then(Operation.put(now.key(), seen.get().value())
-                                        .living(lifetime))));
+        Transaction swap = Transaction.when(Condition.on(now.key()).revision(Is.EQUAL, revision))
+                .then(Operation.put(now.key(), seen.get().value()).living(lifetime));
+        Commit result = call.change().whole(() -> call.client().commit(swap));
         if (!result.succeeded()) {
             return changedMeanwhile(call);
         }
@@ -150,7 +151,6 @@ public final class TtlVerb implements Verb {
     }
 
     private static ExitCode changedMeanwhile(Call call) {
-        call.say("somebody changed the key meanwhile; nothing was changed");
-        return ExitCode.EXHAUSTED;
+        return call.fail(ExitCode.EXHAUSTED, "somebody changed the key meanwhile; nothing was changed");
     }
 }

@@ -7,14 +7,12 @@ import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
 import dev.longboat.backup.internal.FinishedBackup;
 import dev.longboat.backup.internal.MomentLostException;
-import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.ByteCount;
 import dev.longboat.cli.output.StatusLine;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.source.Backup;
 import dev.longboat.cli.source.ScratchDisk;
 import dev.longboat.cli.source.StoreBackup;
@@ -78,11 +76,6 @@ public final class BackupOptions {
         return place != null;
     }
 
-    /// Returns the server of a verb that only reads. With a backup it needs none.
-    public Target target(GlobalOptions options) {
-        return isGiven() ? Target.NONE : options.target();
-    }
-
     /// Lets a verb read from the backup, or from the server if none is named.
     ///
     /// @param keys what the backup must know of the moment that `past` names
@@ -109,8 +102,7 @@ public final class BackupOptions {
             if (e instanceof LongboatException || !Thread.currentThread().isInterrupted()) {
                 throw e;
             }
-            call.say("interrupted");
-            return ExitCode.UNAVAILABLE;
+            return call.fail(ExitCode.UNAVAILABLE, "interrupted");
         }
     }
 
@@ -186,7 +178,7 @@ public final class BackupOptions {
                 wanted,
                 (disk, time) ->
                         copy(call, FinishedBackup.on(disk), disk.toString(), new Moment(wanted.revision(), time, keys)),
-                note -> call.here().say(Phrase.exactly(note)));
+                note -> call.say(Phrase.exactly(note)));
     }
 
     /// Opens the one backup of a directory or a file.

@@ -10,7 +10,6 @@ import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.ObjectStore;
 import dev.longboat.backup.internal.RepositoryDisk;
 import dev.longboat.cli.process.Host;
-import dev.longboat.cli.process.PathConverter;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.disk.FileErrors;
@@ -49,9 +48,7 @@ public final class BucketOptions {
 
     /// Returns the location that the value of an option names.
     public BackupLocation location(Call call, String text) {
-        String expanded = BackupLocation.isUrl(text)
-                ? text
-                : new PathConverter(call.here().env()).convert(text).toString();
+        String expanded = BackupLocation.isUrl(text) ? text : call.path(text).toString();
         return BackupLocation.parse(expanded)
                 .orElseThrow(
                         () -> new UsageException("'%s' is neither a path nor of the form s3://bucket/prefix", text))

@@ -2,7 +2,6 @@ package dev.longboat.cli.verbs.options;
 
 import dev.longboat.api.KeyEvent;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.RangeQuery;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
@@ -39,7 +38,7 @@ final class EarlierBackups {
     /// Whether one of the ranges has no key in a view.
     boolean lacksKeys(View view) {
         try {
-            return !keys.stream().allMatch(range -> has(range, view));
+            return !keys.stream().allMatch(range -> backup.has(range, view));
         } catch (StoreException _) {
             return false; // The verb has not needed that part of the backup.
         }
@@ -68,7 +67,7 @@ final class EarlierBackups {
 
     private void suggestAmong(List<IndexHeader> earlier, boolean isMissed) {
         List<KeyRange> empty =
-                keys.stream().filter(range -> !has(range, View.NEWEST)).toList();
+                keys.stream().filter(range -> !backup.has(range, View.NEWEST)).toList();
         int whole = firstWhole(earlier, empty.isEmpty() ? keys : empty);
         Optional<IndexHeader> having = empty.stream()
                 .filter(_ -> isMissed)
@@ -127,13 +126,9 @@ final class EarlierBackups {
             return earlier.reversed().stream()
                     .filter(other -> other.revision() < emptied)
                     .findFirst()
-                    .filter(other -> has(range, View.at(other.revision())));
+                    .filter(other -> backup.has(range, View.at(other.revision())));
         } catch (RevisionException _) {
             return Optional.empty(); // A restore has skipped the revision of that backup.
         }
-    }
-
-    private boolean has(KeyRange range, View view) {
-        return backup.first(RangeQuery.of(range).in(view).withoutValues()).isPresent();
     }
 }

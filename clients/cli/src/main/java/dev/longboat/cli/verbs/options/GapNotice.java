@@ -2,20 +2,16 @@ package dev.longboat.cli.verbs.options;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.KeyValue;
-import dev.longboat.api.RangeQuery;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.run.Call;
 import dev.longboat.client.LongboatException;
 import dev.longboat.etcdproto.internal.copy.Outage;
-import dev.longboat.etcdproto.internal.copy.StoredKey;
 import dev.longboat.kube.CopyGap;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// Warns when a read of the past meets a gap or an outage of the live copy of an etcd. Confined to
 /// the main thread.
@@ -72,10 +68,11 @@ public record GapNotice(Call call) {
 
     /// A read must not fail for its warning, as when it may be stale and there is no leader.
     private List<CopyGap> gaps() {
-        try (Stream<KeyValue> all = call.source().range(RangeQuery.prefix(CopyGap.FOLDER))) {
-            return all.map(StoredKey::listed)
-                    .flatMap(it -> CopyGap.decode(it).stream())
-                    .toList();
+        try {
+            return new SourceRecords(call.source())
+                    .folder(CopyGap.FOLDER).stream()
+                            .flatMap(it -> CopyGap.decode(it).stream())
+                            .toList();
         } catch (LongboatException _) {
             return List.of();
         }

@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.options;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.cli.process.UsageException;
@@ -66,9 +68,7 @@ public final class KeyChoice {
 
     /// Refuses an empty argument, which often comes from a variable that is not set.
     public static void requireNotEmpty(String option, @Nullable String argument) {
-        if ("".equals(argument)) {
-            throw new UsageException("%s is empty, so nothing was changed; to mean every key, give --all", option);
-        }
+        refuseIf("".equals(argument), "%s is empty, so nothing was changed; to mean every key, give --all", option);
     }
 
     /// Returns the chosen keys.
@@ -76,12 +76,12 @@ public final class KeyChoice {
     /// @throws UsageException when they are not chosen in exactly one way
     public KeyRange keys(Call call) {
         if (call.options().all()) {
-            if (key != null
-                    || to != null
-                    || (prefix != null && !prefix.isEmpty())
-                    || (from != null && !from.isEmpty())) {
-                throw new UsageException("--all is every key; leave KEY, --prefix, --from and --to out");
-            }
+            refuseIf(
+                    key != null
+                            || to != null
+                            || (prefix != null && !prefix.isEmpty())
+                            || (from != null && !from.isEmpty()),
+                    "--all is every key; leave KEY, --prefix, --from and --to out");
             return KeyRange.all();
         }
         boolean range = from != null || to != null;
@@ -90,14 +90,10 @@ public final class KeyChoice {
         }
         if (key != null) {
             Key only = call.key(key);
-            if (only.size() == 0) {
-                throw new UsageException("the key is empty");
-            }
+            refuseIf(only.size() == 0, "the key is empty");
             return KeyRange.only(only);
         }
-        if (to != null && to.isEmpty()) {
-            throw new UsageException("--to is empty; leave it out to include the last key");
-        }
+        refuseIf(to != null && to.isEmpty(), "--to is empty; leave it out to include the last key");
         return prefix != null ? call.prefix(prefix) : call.between(from == null ? "" : from, to == null ? "" : to);
     }
 }

@@ -1,9 +1,10 @@
 package dev.longboat.cli.verbs.options;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
+import dev.longboat.api.InvalidRequestException;
 import dev.longboat.api.Lifetime;
 import dev.longboat.cli.process.TimeoutConverter;
-import dev.longboat.cli.process.UsageException;
-import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -29,21 +30,19 @@ public final class LifetimeOptions {
         if (ttl == null) {
             return lease == null ? Lifetime.UNLIMITED : ofLease(lease);
         }
-        if (lease != null) {
-            throw new UsageException("give either --ttl or --lease, not both");
-        }
-        return Lifetime.of(time("--ttl", ttl));
+        refuseIf(lease != null, "give either --ttl or --lease, not both");
+        return Lifetime.of(TimeoutConverter.time("--ttl", ttl));
     }
 
     /// Returns the lifetime that `--lease` means. The client would take a 0 for no end.
     public static Lifetime ofLease(long lease) {
-        if (lease < 1) {
-            throw new UsageException("--lease: a lease has an id from 1, not %d", lease);
-        }
+        refuseIf(lease < 1, "--lease: a lease has an id from 1, not %d", lease);
         return Lifetime.ofLease(lease);
     }
 
-    public static Duration time(String place, String text) {
-        return TimeoutConverter.time(place, text);
+    /// Returns the refusal of a lease that does not exist.
+    public static InvalidRequestException missingLease(long lease) {
+        return new InvalidRequestException(
+                InvalidRequestException.Reason.LEASE_NOT_FOUND, "there is no lease " + lease);
     }
 }

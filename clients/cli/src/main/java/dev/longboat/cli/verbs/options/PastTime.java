@@ -2,6 +2,7 @@ package dev.longboat.cli.verbs.options;
 
 import dev.longboat.cli.process.TimeoutConverter;
 import dev.longboat.cli.process.UsageException;
+import dev.longboat.cli.run.Call;
 import dev.longboat.text.PastTimes;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -9,6 +10,11 @@ import java.time.ZonedDateTime;
 /// Reads an option with [PastTimes]. Immutable; holds nothing.
 public final class PastTime {
     private PastTime() {}
+
+    /// Returns the instant that a text means now, in the user's time zone.
+    public static Instant parse(Call call, String place, String text) {
+        return parse(place, text, ZonedDateTime.now(call.here().zone()));
+    }
 
     /// Returns the instant that a text means.
     ///

@@ -81,8 +81,7 @@ public final class SkipOption {
     }
 
     public static ExitCode refuse(Call call) {
-        call.say("refused: all these keys are left out");
-        return ExitCode.REFUSED;
+        return call.fail(ExitCode.REFUSED, "refused: all these keys are left out");
     }
 
     /// Lets a verb bring keys back to a revision, unless all of them are left out.

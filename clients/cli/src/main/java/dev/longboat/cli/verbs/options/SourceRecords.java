@@ -26,13 +26,10 @@ public record SourceRecords(KeySource source) implements CopyRecords {
 
     @Override
     public Optional<StoredKey> at(ByteString key, long revision) {
-        return source
-                .history(new HistoryQuery(WireKeys.key(key), View.NEWEST, revision + 1, 1, false))
-                .events()
-                .stream()
-                .findFirst()
-                .flatMap(event -> event instanceof KeyEvent.Put(KeyValue pair)
-                        ? Optional.of(StoredKey.listed(pair))
-                        : Optional.empty());
+        HistoryQuery last = new HistoryQuery(WireKeys.key(key), View.NEWEST, revision + 1, 1, false);
+        List<KeyEvent> events = source.history(last).events();
+        return !events.isEmpty() && events.getFirst() instanceof KeyEvent.Put(KeyValue pair)
+                ? Optional.of(StoredKey.listed(pair))
+                : Optional.empty();
     }
 }

@@ -48,9 +48,8 @@ public final class SweepKeys {
                 .number(sweep.dryRun() ? "keys_that_would_change" : "keys_changed", changed)
                 .change(change.last());
         call.report().facts(canBeUndone ? change.describe(call, facts) : change.list(facts));
-        if (canBeUndone && change.tookSeveral()) {
-            call.stdout().flush();
-            change.sayHowToUndo(call.here());
+        if (canBeUndone) {
+            change.sayHowToUndoSeveral(call);
         }
         if (changed == 0 && isLikeAFolder(sweep.keys())) {
             call.say("this was taken for one key; --prefix names all keys that begin with it");

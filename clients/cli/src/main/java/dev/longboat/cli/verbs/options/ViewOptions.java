@@ -1,12 +1,14 @@
 package dev.longboat.cli.verbs.options;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireRevision;
+import static dev.longboat.cli.process.UsageException.requireRevisionOrZero;
+
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.View;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.RunState;
 import java.time.Instant;
-import java.time.ZonedDateTime;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -41,6 +43,12 @@ public final class ViewOptions implements RunState {
         isTimeChecked = false;
         isCoarseNoted = false;
         mustBeExact = false;
+    }
+
+    /// Returns the view for a revision given on the command line, where 0 means the newest.
+    public static View at(long revision) {
+        requireRevisionOrZero("--rev", revision);
+        return revision == 0 ? View.NEWEST : View.at(revision);
     }
 
     /// Returns whether one of the options was given.
@@ -100,17 +108,14 @@ public final class ViewOptions implements RunState {
 
     /// Returns the revision that was given, or 0.
     long revision() {
-        if (revision != null && asOf != null) {
-            throw new UsageException("give either --rev or --as-of, not both");
-        } else if (revision != null && revision < 1) {
-            throw new UsageException("%s: revisions begin at 1, not at %d", "--rev", revision);
-        }
+        refuseIf(revision != null && asOf != null, "give either --rev or --as-of, not both");
+        requireRevision("--rev", revision);
         return revision == null ? 0 : revision;
     }
 
     public Optional<Instant> time(Call call) {
         if (time == null && asOf != null) {
-            time = PastTime.parse("--as-of", asOf, ZonedDateTime.now(call.here().zone()));
+            time = PastTime.parse(call, "--as-of", asOf);
         }
         return Optional.ofNullable(time);
     }

@@ -1,14 +1,15 @@
 package dev.longboat.cli.verbs.queues;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.refuseIf;
+import static dev.longboat.cli.process.UsageException.requireLimit;
+
 import dev.longboat.api.Note;
-import dev.longboat.cli.contexts.Target;
-import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.BackupOptions;
 import dev.longboat.cli.verbs.options.NoteOptions;
@@ -87,8 +88,8 @@ public final class QueueVerb implements Verb {
     }
 
     @Override
-    public Target target(GlobalOptions options) {
-        return backup.target(options);
+    public boolean isLocal() {
+        return backup.isGiven();
     }
 
     @Override
@@ -104,33 +105,22 @@ public final class QueueVerb implements Verb {
 
     private void check(boolean isAll) {
         boolean changes = action == Action.retry || action == Action.discard;
-        if (name.isEmpty()) {
-            throw new UsageException("missing: %s", "QUEUE");
-        } else if (changes && isAll != ids.isEmpty()) {
-            throw new UsageException("give either the IDs of jobs or --all");
-        } else if (limit != null && limit < 0) {
-            throw new UsageException("--limit: a limit is never negative: %d", limit);
-        } else if (changes && backup.isGiven()) {
-            throw new UsageException(
-                    "%s changes the queue, and --backup only reads. For a stopped embedded store, start lbserver --data DIRECTORY, repeat this command without --backup, and stop the server",
-                    action);
-        }
+        refuseIf(name.isEmpty(), "missing: %s", "QUEUE");
+        refuseIf(changes && isAll != ids.isEmpty(), "give either the IDs of jobs or --all");
+        requireLimit(limit);
+        refuseIf(
+                changes && backup.isGiven(),
+                "%s changes the queue, and --backup only reads. For a stopped embedded store, start lbserver --data DIRECTORY, repeat this command without --backup, and stop the server",
+                action);
         if (!changes) {
             note.refuse(action.toString());
         }
-        refuseIf(!changes && !ids.isEmpty(), "ID");
-        refuseIf(action != Action.list && limit != null, "--limit");
-        refuseIf(state != null && (action == Action.count || !ids.isEmpty()), "--state");
-        refuseIf(
-                (changes && state == State.running) || (action == Action.retry && state == State.waiting),
-                "--state " + state);
-    }
-
-    private void refuseIf(boolean isWrong, String argument) {
-        if (isWrong) {
-            boolean isForIds = !ids.isEmpty() && argument.equals("--state");
-            throw new UsageException("%s takes no %s", action + (isForIds ? " ID" : ""), argument);
-        }
+        refuseArgument(!changes && !ids.isEmpty(), action, "ID");
+        refuseArgument(action != Action.list && limit != null, action, "--limit");
+        refuseArgument(state != null && !ids.isEmpty(), action + " ID", "--state");
+        refuseArgument(state != null && action == Action.count, action, "--state");
+        boolean isUnfit = (changes && state == State.running) || (action == Action.retry && state == State.waiting);
+        refuseArgument(isUnfit, action, "--state " + state);
     }
 
     private ExitCode act(Call call) throws IOException {
@@ -169,7 +159,7 @@ public final class QueueVerb implements Verb {
         List<ListedJob> jobs = ListedJob.of(queue, state == null ? EnumSet.allOf(State.class) : Set.of(state))
                 .limit(most + 1L)
                 .toList();
-        call.report().records(new Facts(), ListedJob.table(jobs.subList(0, Math.min(most, jobs.size()))));
+        call.report().records(ListedJob.table(jobs.subList(0, Math.min(most, jobs.size()))));
         if (jobs.size() > most) {
             call.stdout().flush();
             call.say("there are more jobs; --limit 0 shows all");
@@ -185,11 +175,11 @@ public final class QueueVerb implements Verb {
         if (!ids.isEmpty()) {
             List<String> left = apply(call, ids.stream().distinct().toList(), ifFailed.or(ifOpen));
             for (String id : left) {
-                call.here()
-                        .say(
-                                action == Action.retry
-                                        ? Phrase.of("the queue has no failed or paused job %s", ShownText.of(id))
-                                        : Phrase.of("the queue has no job %s, or it is running", ShownText.of(id)));
+                call.say(
+                        action == Action.retry
+                                ? "the queue has no failed or paused job %s"
+                                : "the queue has no job %s, or it is running",
+                        ShownText.of(id));
             }
             return left.isEmpty() ? ExitCode.OK : ExitCode.NOT_FOUND;
         }

@@ -1,5 +1,10 @@
 package dev.longboat.cli.verbs.retention;
 
+import static dev.longboat.cli.process.UsageException.refuseArgument;
+import static dev.longboat.cli.process.UsageException.requireRevision;
+import static dev.longboat.cli.process.UsageException.requireRevisionOrZero;
+import static dev.longboat.cli.process.UsageException.required;
+
 import dev.longboat.api.HistoryQuery;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
@@ -7,7 +12,6 @@ import dev.longboat.api.View;
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import java.io.IOException;
@@ -54,31 +58,25 @@ public final class EraseVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
         if (change != null) {
-            if (key != null || revision != null || dryRun) {
-                throw new UsageException("%s takes no %s", "--message-of", "KEY, --rev, --dry-run");
-            }
+            refuseArgument(key != null || revision != null || dryRun, "--message-of", "KEY, --rev, --dry-run");
             return eraseMessage(call, change);
-        } else if (key == null || revision == null) {
-            throw new UsageException("missing: %s", key == null ? "KEY" : "--rev");
         }
-        return eraseVersion(call, call.key(key), revision);
+        String named = required(key, "KEY");
+        long written = required(revision, "--rev");
+        return eraseVersion(call, call.key(named), written);
     }
 
     private static ExitCode eraseMessage(Call call, long change) throws IOException {
-        if (change < 1) {
-            throw new UsageException("%s: revisions begin at 1, not at %d", "--message-of", change);
-        } else if (!call.client().eraseMessage(change)) {
-            call.say("not found: change %d has no message", change);
-            return ExitCode.NOT_FOUND;
+        requireRevision("--message-of", change);
+        if (!call.client().eraseMessage(change)) {
+            return call.fail(ExitCode.NOT_FOUND, "not found: change %d has no message", change);
         }
         call.report().facts(new Facts().number("erased_message_of", change));
         return ExitCode.OK;
     }
 
     private ExitCode eraseVersion(Call call, Key asked, long revision) throws IOException {
-        if (revision < 0) {
-            throw new UsageException("%s: a revision is never negative: %d", "--rev", revision);
-        }
+        requireRevisionOrZero("--rev", revision);
         boolean isNewest = isLastChangeBefore(call, asked, revision, Long.MAX_VALUE);
         boolean exists =
                 isNewest || (revision < Long.MAX_VALUE && isLastChangeBefore(call, asked, revision, revision + 1));

@@ -1,5 +1,7 @@
 package dev.longboat.cli.verbs.retention;
 
+import static dev.longboat.cli.process.UsageException.requireRevisionOrZero;
+
 import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.process.UsageException;
@@ -29,9 +31,7 @@ public final class HorizonVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (revision < 0) {
-            throw new UsageException("%s: a revision is never negative: %d", "REVISION", revision);
-        }
+        requireRevisionOrZero("REVISION", revision);
         ServerStat stat = call.client().stat();
         long oldest = stat.oldestRevision();
         if (revision != 0 && dryRun && (revision <= oldest || revision > stat.revision())) {
@@ -42,10 +42,9 @@ public final class HorizonVerb implements Verb {
         if (revision != 0) {
             oldest = dryRun ? revision : call.client().trimTo(revision);
         }
-        call.report()
-                .facts(new Facts()
-                        .number(dryRun && revision != 0 ? "oldest_revision_would_be" : "oldest_revision", oldest)
-                        .number("revision", stat.revision()));
+        Facts facts =
+                new Facts().number(dryRun && revision != 0 ? "oldest_revision_would_be" : "oldest_revision", oldest);
+        call.report().facts(facts.number("revision", stat.revision()));
         return ExitCode.OK;
     }
 }

@@ -1,8 +1,9 @@
 package dev.longboat.cli.verbs.retention;
 
+import static dev.longboat.cli.process.UsageException.refuseIf;
+
 import dev.longboat.api.Sweep;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.cli.verbs.options.SweepKeys;
@@ -49,12 +50,10 @@ public final class TrimVerb implements Verb {
 
     @Override
     public ExitCode run(Call call) throws IOException {
-        if (keep != null && revision != null) {
-            throw new UsageException("give either --keep or --to-revision, not both");
-        }
-        if ((keep != null && keep < 1) || (revision != null && revision < 1)) {
-            throw new UsageException("--keep and --to-revision are at least 1");
-        }
+        refuseIf(keep != null && revision != null, "give either --keep or --to-revision, not both");
+        refuseIf(
+                (keep != null && keep < 1) || (revision != null && revision < 1),
+                "--keep and --to-revision are at least 1");
         return keys.run(call, revision != null ? new Sweep.Before(revision) : new Sweep.Keep(keep == null ? 1 : keep));
     }
 }

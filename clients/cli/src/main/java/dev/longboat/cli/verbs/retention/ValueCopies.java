@@ -36,9 +36,8 @@ final class ValueCopies {
     /// only noted, because erasing is also the remedy for a damaged version.
     void search(long revision) {
         try {
-            for (KeyEvent event : call.source()
-                    .history(new HistoryQuery(key, View.NEWEST, revision + 1, 1, false))
-                    .events()) {
+            HistoryQuery last = new HistoryQuery(key, View.NEWEST, revision + 1, 1, false);
+            for (KeyEvent event : call.source().history(last).events()) {
                 if (event instanceof KeyEvent.Put(KeyValue original)) {
                     compareAll(original);
                 }

@@ -1,24 +1,28 @@
-package dev.longboat.cli.verbs.options;
+package dev.longboat.cli.verbs.keys;
+
+import static dev.longboat.cli.process.UsageException.requireLimit;
 
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.RangeQuery;
 import dev.longboat.api.View;
-import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.output.Detail;
 import dev.longboat.cli.output.Report;
 import dev.longboat.cli.process.ExitCode;
-import dev.longboat.cli.process.UsageException;
 import dev.longboat.cli.run.Call;
-import dev.longboat.cli.run.GlobalOptions;
+import dev.longboat.cli.run.Verb;
+import dev.longboat.cli.verbs.options.BackupOptions;
+import dev.longboat.cli.verbs.options.FreshnessOption;
+import dev.longboat.cli.verbs.options.SkipOption;
+import dev.longboat.cli.verbs.options.ViewOptions;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.stream.Stream;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The options of every verb that lists pairs, and the listing itself. Confined to the main thread.
-public final class ListOptions {
+/// A verb that lists pairs: its options, and the listing itself. Confined to the main thread.
+abstract class ListVerb implements Verb {
     @Option(names = "--limit", paramLabel = "N", description = "The most pairs; default all.")
     private long limit;
 
@@ -46,20 +50,17 @@ public final class ListOptions {
     @Option(names = "--long", description = "Also say when each version was written, and by whom.")
     private boolean detailed;
 
-    public Target target(GlobalOptions options) {
-        return backup.target(options);
+    @Override
+    public boolean isLocal() {
+        return backup.isGiven();
     }
 
-    public ExitCode run(Call call, KeyRange selector) throws IOException {
-        return run(call, selector, keysOnly);
-    }
-
-    /// Lists or counts the pairs. The verb decides whether values are left out.
-    public ExitCode run(Call call, KeyRange selector, boolean withoutValues) throws IOException {
-        if (limit < 0) {
-            throw new UsageException("--limit: a limit is never negative: %d", limit);
-        }
-        return skip.list(call, backup, past, selector, reading -> read(reading, selector, withoutValues));
+    /// Lists or counts the pairs.
+    ///
+    /// @param hasNoValues whether values are left out even without `--keys-only`
+    ExitCode list(Call call, KeyRange selector, boolean hasNoValues) throws IOException {
+        requireLimit(limit);
+        return skip.list(call, backup, past, selector, reading -> read(reading, selector, hasNoValues || keysOnly));
     }
 
     private ExitCode read(Call whole, KeyRange selector, boolean withoutValues) throws IOException {
@@ -78,16 +79,12 @@ public final class ListOptions {
             call.report().count(fresh.apply(call).source().count(query));
             return ExitCode.OK;
         }
-        list(fresh.apply(call), query, withoutValues, detailed ? Detail.LONG : Detail.PLAIN);
+        write(fresh.apply(call), query, withoutValues, detailed ? Detail.LONG : Detail.PLAIN);
         return ExitCode.OK;
     }
 
     /// Writes the pairs while they arrive.
-    public static void list(Call call, RangeQuery query, boolean withoutValues) throws IOException {
-        list(call, query, withoutValues, Detail.PLAIN);
-    }
-
-    private static void list(Call call, RangeQuery query, boolean withoutValues, Detail detail) throws IOException {
+    static void write(Call call, RangeQuery query, boolean withoutValues, Detail detail) throws IOException {
         try (Stream<KeyValue> range = call.source().range(query)) {
             Iterator<KeyValue> pairs = range.iterator();
             boolean more = pairs.hasNext(); // If the server refuses, nothing is written.
