@@ -1,12 +1,11 @@
 package dev.longboat.classic;
 
-import static dev.longboat.grpc.method.ReceivedMarshaller.inbound;
-
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
+import dev.longboat.api.Value;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.Lookup;
 import dev.longboat.calls.AnswerSender;
@@ -26,7 +25,6 @@ import dev.longboat.proto.keyvalue.GetRequest;
 import dev.longboat.proto.keyvalue.GetResponse;
 import dev.longboat.proto.keyvalue.KeyValueGrpc;
 import dev.longboat.proto.keyvalue.SetResponse;
-import dev.longboat.proto.keyvalue.StatRequest;
 import dev.longboat.proto.keyvalue.StatResponse;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -63,30 +61,21 @@ public final class BasicService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(KeyValueGrpc.getServiceDescriptor())
+        return new ServiceAssembly(KeyValueGrpc.getServiceDescriptor(), Limits.INBOUND_BYTES_MAX)
                 .method(
                         KeyValueGrpc.getSetMethod(),
                         new ReceivedMarshaller<>(BasicSet::decode, Limits.INBOUND_BYTES_MAX),
                         unary(this::set))
-                .method(
-                        KeyValueGrpc.getGetMethod(),
-                        inbound(GetRequest.parser()),
-                        unary((request, responder) -> get(request, responder)))
-                .method(
-                        KeyValueGrpc.getGetPrefixMethod(),
-                        inbound(GetPrefixRequest.parser()),
-                        unary((request, responder) -> getPrefix(request, responder)))
-                .method(
-                        KeyValueGrpc.getStatMethod(),
-                        inbound(StatRequest.parser()),
-                        unary((_, responder) -> stat(responder)))
+                .method(KeyValueGrpc.getGetMethod(), unary(this::get))
+                .method(KeyValueGrpc.getGetPrefixMethod(), unary(this::getPrefix))
+                .method(KeyValueGrpc.getStatMethod(), unary((_, responder) -> stat(responder)))
                 .build();
     }
 
     private void set(BasicSet request, Responder responder) {
         Writing.commit(responder, () -> put(request), _ -> {
             statistics.sets().increment();
-            responder.done(Reply.of(SetResponse.newBuilder().setSuccess(true).build()));
+            responder.done(Reply.of(SetResponse.newBuilder().setSuccess(true)));
         });
     }
 
@@ -116,15 +105,9 @@ public final class BasicService implements BindableService {
         } else if (found.get().value().size() <= COMMON_ANSWER_BYTES_MAX) {
             responder.answer(found(found.get()));
         } else {
-            sender.send(
-                    responder,
-                    found.get().value().size(),
-                    () -> Reply.of(
-                            isFound(),
-                            new Reply.Read(
-                                    GetResponse.VALUE_FIELD_NUMBER, found.get().value())),
-                    () -> {},
-                    () -> false);
+            Value value = found.get().value();
+            Reply.Part read = new Reply.Read(GetResponse.VALUE_FIELD_NUMBER, value);
+            sender.send(responder, value.size(), () -> Reply.of(isFound(), read), () -> {}, () -> false);
         }
     }
 
@@ -135,17 +118,15 @@ public final class BasicService implements BindableService {
     }
 
     private static Reply.Part isFound() {
-        return new Reply.Fields(GetResponse.newBuilder().setFound(true).build());
+        return new Reply.Fields(GetResponse.newBuilder().setFound(true));
     }
 
     private void getPrefix(GetPrefixRequest request, Responder responder) {
         statistics.prefixes().increment();
         resources.readers().read(responder, () -> {
-            PrefixAnswer answer = PrefixAnswer.read(
-                    responder.store(),
-                    request.getPrefix().getBytes(StandardCharsets.UTF_8),
-                    request.getMaxResults(),
-                    sender.bytesMax());
+            byte[] prefix = request.getPrefix().getBytes(StandardCharsets.UTF_8);
+            PrefixAnswer answer =
+                    PrefixAnswer.read(responder.store(), prefix, request.getMaxResults(), sender.bytesMax());
             sender.send(responder, answer.bytes(), answer::reply, answer::close, answer.moment()::isInTheWay);
         });
     }
@@ -162,8 +143,7 @@ public final class BasicService implements BindableService {
                     .setTotalRequests(sets + gets + prefixes)
                     .setSetCount(sets)
                     .setGetCount(gets)
-                    .setGetprefixCount(prefixes)
-                    .build()));
+                    .setGetprefixCount(prefixes)));
         });
     }
 

@@ -19,7 +19,7 @@ final class CounterReplies {
 
     /// Makes an answer that is only a version.
     static Reply version(int version) {
-        return Reply.of(Versao.newBuilder().setVersao(version).build());
+        return Reply.of(Versao.newBuilder().setVersao(version));
     }
 
     /// Converts an ordinal into a version, which has 32 bits on this wire. An ordinal that does not
@@ -33,9 +33,8 @@ final class CounterReplies {
         return Reply.of(
                 new Reply.Bytes(Tupla.CHAVE_FIELD_NUMBER, Texts.bytes(pair.key())),
                 new Reply.Bytes(Tupla.VALOR_FIELD_NUMBER, Texts.bytes(pair)),
-                new Reply.Fields(Tupla.newBuilder()
-                        .setVersao(version(pair.version().ordinal()))
-                        .build()));
+                new Reply.Fields(
+                        Tupla.newBuilder().setVersao(version(pair.version().ordinal()))));
     }
 
     /// Makes the answer with one version of a key, or a blank one if there is none. May wait for
@@ -57,7 +56,7 @@ final class CounterReplies {
     /// Returns the answer that replaces an error in calls that answer with a value.
     static Optional<Reply> valueInPlaceOf(Failure failure) {
         return TimestampReplies.isUnreachable(failure)
-                ? Optional.of(Reply.of(Tupla.newBuilder().setVersao(REFUSED).build()))
+                ? Optional.of(Reply.of(Tupla.newBuilder().setVersao(REFUSED)))
                 : Optional.empty();
     }
 }

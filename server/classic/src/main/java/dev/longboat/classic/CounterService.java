@@ -1,7 +1,5 @@
 package dev.longboat.classic;
 
-import static dev.longboat.grpc.method.ReceivedMarshaller.inbound;
-
 import com.google.protobuf.ByteString;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
@@ -11,6 +9,7 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failures;
+import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
 /// and a version is an ordinal of 32 bits. Safe for concurrent use.
 public final class CounterService implements BindableService {
     private static final int CHARACTERS_MIN = 3;
-    private static final int BATCH_ITEMS_MAX = 256;
+    private static final BatchPolicy AS_THEY_COME = BatchPolicy.asTheyCome(256);
 
     private final CallResources resources;
     private final CallStatistics statistics;
@@ -49,41 +48,29 @@ public final class CounterService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(KVSGrpc.getServiceDescriptor())
+        return new ServiceAssembly(KVSGrpc.getServiceDescriptor(), Limits.INBOUND_BYTES_MAX)
                 .method(
                         KVSGrpc.getInsereMethod(),
-                        inbound(ChaveValor.parser()),
                         new UnaryMethod<>(resources, this::insert, CounterReplies::versionInPlaceOf))
                 .method(
                         KVSGrpc.getConsultaMethod(),
-                        inbound(ChaveVersao.parser()),
-                        new UnaryMethod<>(
-                                resources,
-                                (request, responder) -> lookUp(request, responder),
-                                CounterReplies::valueInPlaceOf))
+                        new UnaryMethod<>(resources, this::lookUp, CounterReplies::valueInPlaceOf))
                 .method(
                         KVSGrpc.getRemoveMethod(),
-                        inbound(ChaveVersao.parser()),
                         new UnaryMethod<>(resources, this::remove, CounterReplies::versionInPlaceOf))
                 .method(
                         KVSGrpc.getInsereVariasMethod(),
-                        inbound(ChaveValor.parser()),
                         new BatchedMethod<>(
-                                resources,
-                                BatchPolicy.asTheyCome(BATCH_ITEMS_MAX),
-                                this::insertMany,
-                                CounterReplies::versionInPlaceOf))
+                                resources, AS_THEY_COME, this::insertMany, CounterReplies::versionInPlaceOf))
                 .method(
                         KVSGrpc.getConsultaVariasMethod(),
-                        inbound(ChaveVersao.parser()),
                         new BatchedMethod<>(
                                 resources,
-                                BatchPolicy.asTheyCome(BATCH_ITEMS_MAX),
+                                AS_THEY_COME,
                                 (requests, store, _) -> lookUpMany(requests, store),
                                 CounterReplies::valueInPlaceOf))
                 .method(
                         KVSGrpc.getRemoveVariasMethod(),
-                        inbound(ChaveVersao.parser()),
                         new BatchedMethod<>(
                                 resources,
                                 BatchPolicy.inChunksOf(PurgedRange.CHUNK_KEYS),
@@ -91,7 +78,6 @@ public final class CounterService implements BindableService {
                                 CounterReplies::versionInPlaceOf))
                 .method(
                         KVSGrpc.getSnapshotMethod(),
-                        inbound(Versao.parser()),
                         new StreamedMethod<>(
                                 resources,
                                 (request, store, _, _) -> snapshot(request, store),
@@ -114,15 +100,11 @@ public final class CounterService implements BindableService {
             responder.answer(CounterReplies.version(CounterReplies.REFUSED));
             return;
         }
-        Writing.start(
-                responder,
-                () -> new CounterInserts(
-                                responder.store(), responder.connectionBudget().caller())
-                        .insert(request),
-                answer -> {
-                    statistics.sets().increment();
-                    responder.done(answer.get());
-                });
+        CounterInserts inserts = new CounterInserts(responder.store(), responder.caller());
+        Writing.start(responder, () -> inserts.insert(request), answer -> {
+            statistics.sets().increment();
+            responder.done(answer.get());
+        });
     }
 
     private static boolean isValid(ChaveValor request) {
@@ -164,13 +146,11 @@ public final class CounterService implements BindableService {
         switch (lookup) {
             case Lookup.Found found -> responder.answer(CounterReplies.of(found.pair()));
             case Lookup.Absent _ -> responder.answer(CounterReplies.blank());
-            case Lookup.OnDisk _ ->
-                resources
-                        .readers()
-                        .readConfirmed(
-                                responder,
-                                () -> responder.answer(
-                                        CounterReplies.of(responder.store().get(key, view))));
+            case Lookup.OnDisk _ -> {
+                Runnable read = () ->
+                        responder.answer(CounterReplies.of(responder.store().get(key, view)));
+                resources.readers().readConfirmed(responder, read);
+            }
             case Lookup.Unconfirmed(var later) ->
                 Reading.when(later, responder, now -> answer(now, key, view, responder));
         }
@@ -186,11 +166,11 @@ public final class CounterService implements BindableService {
     }
 
     private void remove(ChaveVersao request, Responder responder) {
+        CounterRemovals removals =
+                new CounterRemovals(responder::store, resources.readers().steps(responder));
         Writing.start(
                 responder,
-                () -> new CounterRemovals(responder::store, resources.readers().steps(responder))
-                        .remove(List.of(request), responder.connectionBudget().caller())
-                        .getFirst(),
+                () -> removals.remove(List.of(request), responder.caller()).getFirst(),
                 version -> {
                     statistics.deletes().increment();
                     responder.done(CounterReplies.version(version));

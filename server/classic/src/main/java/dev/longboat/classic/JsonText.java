@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
@@ -14,10 +13,8 @@ import java.util.HexFormat;
 final class JsonText {
     private static final int CHARS = 4096;
 
-    private final CharsetDecoder decoder = StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT);
+    /// A new decoder reports what it cannot decode.
+    private final CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
     private final CharBuffer chars = CharBuffer.allocate(CHARS);
     /// The start of a character that was cut at the end of the last piece.
     private byte[] cut = {};
@@ -32,7 +29,11 @@ final class JsonText {
                 .flip();
         while (true) {
             CoderResult result = decoder.decode(in, chars, last);
-            drain(out);
+            chars.flip();
+            while (chars.hasRemaining()) {
+                append(chars.get(), out);
+            }
+            chars.clear();
             if (result.isUnderflow()) {
                 break;
             }
@@ -45,14 +46,6 @@ final class JsonText {
         if (last) {
             decoder.reset();
         }
-    }
-
-    private void drain(StringBuilder out) {
-        chars.flip();
-        while (chars.hasRemaining()) {
-            append(chars.get(), out);
-        }
-        chars.clear();
     }
 
     private static void append(char c, StringBuilder out) {

@@ -1,6 +1,5 @@
 package dev.longboat.classic;
 
-import com.google.protobuf.CodedOutputStream;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyCursor;
@@ -8,7 +7,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
 import dev.longboat.calls.AnswerSender;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.proto.keyvalue.GetPrefixResponse;
@@ -78,11 +76,8 @@ record PrefixAnswer(GuardedSnapshot moment, KeyRange keys, long count, List<KeyV
     private static void requireText(byte[] key) {
         if (!Texts.isText(key)) {
             String shown = Base64.getEncoder().encodeToString(key);
-            throw new RefusedException(Failure.of(
-                    ErrorReason.KEY_NOT_TEXT,
-                    "a key with this prefix is not UTF-8 and cannot be sent here; in base64 it is " + shown,
-                    "key",
-                    shown));
+            String message = "a key with this prefix is not UTF-8 and cannot be sent here; in base64 it is " + shown;
+            throw new RefusedException(ErrorReason.KEY_NOT_TEXT, message, "key", shown);
         }
     }
 
@@ -91,30 +86,24 @@ record PrefixAnswer(GuardedSnapshot moment, KeyRange keys, long count, List<KeyV
     Reply reply() {
         return held.size() == count
                 ? Reply.of(held.stream().map(pair -> part(pair, true)).toList())
-                : Reply.of(new Reply.Later(bytes, this::writeTo));
+                : Reply.of(new Reply.Generated(bytes, this::readAgain));
     }
 
-    private void writeTo(CodedOutputStream out) throws IOException {
+    private void readAgain(Reply.Generated.Sink sink) throws IOException {
         try (KeyCursor cursor = moment.range(keys, Order.ASCENDING)) {
             for (long i = 0; i < count && cursor.next(); i++) {
-                part(cursor.current(), false).writeTo(out);
+                sink.accept(part(cursor.current(), false));
             }
         }
     }
 
     private static Reply.Part part(KeyValue pair, boolean prefetched) {
-        return new Reply.Nested(
-                GetPrefixResponse.PAIRS_FIELD_NUMBER,
-                Reply.of(
-                        new Reply.Bytes(
-                                KeyValuePair.KEY_FIELD_NUMBER, pair.key().bytes()),
-                        value(pair, prefetched)));
-    }
-
-    private static Reply.Part value(KeyValue pair, boolean prefetched) {
-        return prefetched
+        Reply.Part key =
+                new Reply.Bytes(KeyValuePair.KEY_FIELD_NUMBER, pair.key().bytes());
+        Reply.Part value = prefetched
                 ? new Reply.Bytes(KeyValuePair.VALUE_FIELD_NUMBER, pair.value().bytes())
                 : new Reply.Read(KeyValuePair.VALUE_FIELD_NUMBER, pair.value());
+        return new Reply.Nested(GetPrefixResponse.PAIRS_FIELD_NUMBER, Reply.of(key, value));
     }
 
     @Override

@@ -8,7 +8,6 @@ import dev.longboat.api.KeyValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.proto.v1.ErrorReason;
@@ -17,6 +16,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -96,12 +96,11 @@ record Removals(Supplier<GuardedStore> store, Executor steps, ConnectionBudget c
                 });
             }
             Transaction removal = new Transaction(conditions, operations, List.of());
+            Optional<Key> first = found.keySet().stream().findFirst();
+            Removed removed = Removed.reserving(before, found, connectionBudget);
             return new Attempt(
-                    Removed.reserving(before, found, connectionBudget),
-                    found.keySet().stream()
-                            .findFirst()
-                            .map(key -> PurgeMark.omittedFrom(removal, key))
-                            .orElse(removal));
+                    removed,
+                    first.map(key -> PurgeMark.omittedFrom(removal, key)).orElse(removal));
         } catch (RuntimeException e) {
             before.close();
             throw e;
@@ -111,11 +110,8 @@ record Removals(Supplier<GuardedStore> store, Executor steps, ConnectionBudget c
     /// Throws if there have been as many attempts as are allowed.
     static void refuseAfter(int attempts) {
         if (attempts == ATTEMPTS_MAX) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.CONFLICT,
-                    "others changed the same keys " + attempts + " times, so they were not removed",
-                    "attempts",
-                    attempts));
+            String message = "others changed the same keys " + attempts + " times, so they were not removed";
+            throw new RefusedException(ErrorReason.CONFLICT, message, "attempts", attempts);
         }
     }
 }

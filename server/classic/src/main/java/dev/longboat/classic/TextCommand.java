@@ -33,14 +33,6 @@ sealed interface TextCommand {
     /// A command that was dropped while it arrived.
     record Refused(Failure failure) implements TextCommand {}
 
-    /// Returns the command in a frame.
-    static TextCommand of(TextFrame frame) {
-        return switch (frame) {
-            case TextFrame.Command(byte[] bytes) -> of(bytes);
-            case TextFrame.Dropped(Failure failure) -> new Refused(failure);
-        };
-    }
-
     /// The longest value of a write that may overlap others. The store brings in much longer values
     /// before their commit, so a command after one of them could overtake it.
     int PROMPT_BYTES_MAX = 64 << 10;

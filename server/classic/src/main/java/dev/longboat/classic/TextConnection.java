@@ -9,6 +9,7 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.Failures;
+import dev.longboat.classic.TextFraming.Frame;
 import dev.longboat.proto.v1.ErrorReason;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -49,9 +50,6 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     /// How many commands a connection begins before the others on its event loop have a turn.
     private static final int TURN_COMMANDS = 64;
 
-    /// The heap that a waiting command takes besides its bytes.
-    private static final int COMMAND_BYTES = 64;
-
     /// The bytes that a dump takes from the connection's budget: for the chunk that is being made,
     /// and those in the transport.
     private static final int DUMP_BYTES = 256 << 10;
@@ -62,7 +60,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     private final TextReads reads;
     private final TextOperations operations;
     private final TextFraming framing;
-    private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private final Queue<Frame> waiting = new ArrayDeque<>();
 
     /// The places of the answers, in the order of their commands. An answer leaves when it has come
     /// and is the first.
@@ -98,11 +96,6 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         this.reads = new TextReads(connectionBudget);
         this.operations = new TextOperations(resources, connectionBudget, this::store);
     }
-
-    /// A command that waits for its turn. Immutable.
-    ///
-    /// @param bytes the memory that the command holds
-    private record Waiting(TextCommand command, int bytes) {}
 
     /// The place of one answer in the order. Confined to the connection's event loop.
     private static final class Slot {
@@ -162,7 +155,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     /// Cuts out commands until enough of them wait. The others stay bytes, which take less memory.
     private void takeLines() {
         while (!closing && waiting.size() < COMMANDS_WAITING_MAX) {
-            Optional<TextFrame> next = framing.nextLine().or(() -> inputEnded ? framing.rest() : Optional.empty());
+            Optional<Frame> next = framing.nextLine().or(() -> inputEnded ? framing.rest() : Optional.empty());
             if (next.isEmpty()) {
                 return;
             }
@@ -170,10 +163,9 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    private void take(TextFrame frame) {
-        int bytes = COMMAND_BYTES + (frame instanceof TextFrame.Command(byte[] whole) ? whole.length : 0);
-        waiting.add(new Waiting(TextCommand.of(frame), bytes));
-        bytesWaiting += bytes;
+    private void take(Frame frame) {
+        waiting.add(frame);
+        bytesWaiting += frame.bytes();
     }
 
     /// Updates the bytes that the budget counts for this connection. If there is no room for them,
@@ -203,11 +195,8 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     /// which the connection asks for input counts.
     private void awaitQuiet(ChannelHandlerContext ctx) {
         if (!framing.hasLines() && framing.hasPart()) {
-            quiet = ctx.executor()
-                    .schedule(
-                            () -> endIfQuiet(ctx),
-                            framing.bytesCome() < LONG_BYTES ? QUIET_MS : QUIET_LONG_MS,
-                            TimeUnit.MILLISECONDS);
+            int millis = framing.bytesCome() < LONG_BYTES ? QUIET_MS : QUIET_LONG_MS;
+            quiet = ctx.executor().schedule(() -> endIfQuiet(ctx), millis, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -295,7 +284,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
             return;
         }
         while (!closing && ctx.channel().isWritable() && mayStart()) {
-            Waiting next = waiting.remove();
+            Frame next = waiting.remove();
             bytesWaiting -= next.bytes();
             takeLines();
             if (next.bytes() > BYTES_UNCOUNTED) {
@@ -348,7 +337,7 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
     }
 
     private boolean mayStart() {
-        Waiting next = waiting.peek();
+        Frame next = waiting.peek();
         if (next == null || dump != null || begunInTurn == TURN_COMMANDS) {
             return false;
         }
@@ -491,20 +480,18 @@ final class TextConnection extends ChannelInboundHandlerAdapter {
         }
         dumpMoves = true;
         resources.readers().executeLengthy(connectionBudget, () -> {
-            Optional<byte[]> chunk = Optional.empty();
-            boolean whole = false;
+            Runnable then;
             try {
                 store().requireReadingAll(); // The caller may have lost his rights since the last chunk.
-                chunk = moving.next();
-                whole = true;
+                Optional<byte[]> chunk = moving.next();
+                then = () -> dumped(ctx, chunk, true);
             } catch (RuntimeException e) {
                 // The exception is logged there. What was sent cannot be taken back, so the client
                 // sees only that the stream ends early.
                 var _ = Failures.ofRead(e);
+                then = () -> dumped(ctx, Optional.empty(), false);
             }
-            Optional<byte[]> made = chunk;
-            boolean good = whole;
-            ctx.executor().execute(() -> dumped(ctx, made, good));
+            ctx.executor().execute(then);
         });
     }
 

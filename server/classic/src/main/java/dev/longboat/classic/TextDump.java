@@ -1,12 +1,12 @@
 package dev.longboat.classic;
 
-import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.Order;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.grpc.method.Scan;
 import dev.longboat.grpc.method.ValueBytes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -16,17 +16,14 @@ import org.jspecify.annotations.Nullable;
 /// Makes one JSON object of all pairs at one moment, chunk by chunk. Of each value, only one piece
 /// is in memory. What is kept between chunks is counted, or released if there is no room for it.
 /// Confined to one thread at a time, except for [#isInTheWay()].
-final class TextDump implements AutoCloseable {
+final class TextDump extends Scan {
     private static final int CHUNK_CHARS = 64 << 10;
 
     /// The most bytes that are written at a time. Each may become six characters.
     private static final int SLICE_BYTES = 16 << 10;
 
-    private final GuardedStore store;
     private final ConnectionBudget budget;
     private final JsonText text = new JsonText();
-    private volatile @Nullable GuardedSnapshot moment;
-    private @Nullable KeyCursor cursor;
 
     /// The rest of the key that is being written.
     private ByteBuffer key = ByteBuffer.allocate(0);
@@ -35,14 +32,14 @@ final class TextDump implements AutoCloseable {
     private @Nullable ValueBytes value;
 
     /// The bytes taken from the connection's budget for what has been read and not written.
-    private int heldBytes;
+    private int takenBytes;
 
     private boolean first = true;
     private boolean ended;
 
     /// @param store passes a barrier before the first chunk is asked for
     TextDump(GuardedStore store, ConnectionBudget budget) {
-        this.store = store;
+        super(() -> store.locally(store::snapshot), now -> now.range(KeyRange.all(), Order.ASCENDING));
         this.budget = budget;
     }
 
@@ -66,7 +63,7 @@ final class TextDump implements AutoCloseable {
     private void rest() {
         int bytes = (value == null ? 0 : value.heldBytes()) + cursor().bytesAhead();
         if (budget.tryTake(bytes)) {
-            heldBytes = bytes;
+            takenBytes = bytes;
             return;
         }
         cursor().dropAhead();
@@ -76,8 +73,8 @@ final class TextDump implements AutoCloseable {
     }
 
     private void giveBack() {
-        budget.give(heldBytes);
-        heldBytes = 0;
+        budget.give(takenBytes);
+        takenBytes = 0;
     }
 
     private void writeKey(StringBuilder out) {
@@ -117,29 +114,10 @@ final class TextDump implements AutoCloseable {
         first = false;
     }
 
-    private KeyCursor cursor() {
-        KeyCursor opened = cursor;
-        if (opened == null) {
-            GuardedSnapshot now = store.locally(store::snapshot);
-            moment = now;
-            opened = now.range(KeyRange.all(), Order.ASCENDING);
-            cursor = opened;
-        }
-        return opened;
-    }
-
-    /// Returns whether it keeps files whose room the store needs.
-    boolean isInTheWay() {
-        GuardedSnapshot held = moment;
-        return held != null && held.isInTheWay();
-    }
-
     @Override
     public void close() {
         ended = true;
-        try (GuardedSnapshot _ = moment;
-                KeyCursor _ = cursor) {
-            giveBack();
-        }
+        giveBack();
+        super.close();
     }
 }

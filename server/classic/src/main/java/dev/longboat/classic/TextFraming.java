@@ -19,6 +19,9 @@ final class TextFraming {
     private static final byte NEWLINE = '\n';
     private static final byte RETURN = '\r';
 
+    /// The heap that a waiting command takes besides its bytes.
+    private static final int COMMAND_BYTES = 64;
+
     private final int commandBytesMax;
     private byte[] bytes = new byte[LEAST_BYTES];
     private int start;
@@ -35,6 +38,11 @@ final class TextFraming {
     /// How many bytes of that command have been dropped. Only its whole length tells whether it is
     /// worth sending again.
     private long droppedBytes;
+
+    /// A command that has been cut out. Immutable.
+    ///
+    /// @param bytes the memory that the command holds
+    record Frame(TextCommand command, int bytes) {}
 
     /// @param commandBytesMax the longest command; the buffer for it is hardly longer
     TextFraming(int commandBytesMax) {
@@ -76,7 +84,7 @@ final class TextFraming {
     }
 
     /// Returns the next complete line, if there is one.
-    Optional<TextFrame> nextLine() {
+    Optional<Frame> nextLine() {
         while (scanned < end && bytes[scanned] != NEWLINE) {
             scanned++;
         }
@@ -86,18 +94,18 @@ final class TextFraming {
         }
         lines = true;
         int to = scanned > start && bytes[scanned - 1] == RETURN ? scanned - 1 : scanned;
-        TextFrame line = frame(to);
+        Frame line = frame(to);
         start = scanned + 1;
         scanned = start;
         return Optional.of(line);
     }
 
     /// Returns the incomplete line as a command. Called when nothing follows it.
-    Optional<TextFrame> rest() {
+    Optional<Frame> rest() {
         if (!hasPart()) {
             return Optional.empty();
         }
-        TextFrame rest = frame(end);
+        Frame rest = frame(end);
         bytesCome = 0;
         start = end;
         scanned = end;
@@ -131,17 +139,15 @@ final class TextFraming {
         }
     }
 
-    private TextFrame frame(int to) {
+    private Frame frame(int to) {
         Failure dropped = dropping;
         long length = droppedBytes + to - start;
         dropping = null;
         droppedBytes = 0;
-        if (length > commandBytesMax) {
-            return new TextFrame.Dropped(tooLong());
-        }
-        return dropped != null
-                ? new TextFrame.Dropped(dropped)
-                : new TextFrame.Command(Arrays.copyOfRange(bytes, start, to));
+        Failure refusal = length > commandBytesMax ? tooLong() : dropped;
+        return refusal != null
+                ? new Frame(new TextCommand.Refused(refusal), COMMAND_BYTES)
+                : new Frame(TextCommand.of(Arrays.copyOfRange(bytes, start, to)), COMMAND_BYTES + to - start);
     }
 
     private void dropIfTooLong() {

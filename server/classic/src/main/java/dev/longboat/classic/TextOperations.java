@@ -63,34 +63,16 @@ final class TextOperations {
     void start(TextCommand command, boolean line, Consumer<byte[]> answer) {
         try {
             switch (command) {
-                case TextCommand.Post post -> {
-                    Key key = key(post.key());
-                    write(
-                            Transaction.when(Condition.on(key).isAbsent())
-                                    .then(new Operation.Put(key, NewValue.of(post.value()))),
-                            post.value().length,
-                            commit -> commit.succeeded() ? OK : ALREADY_EXISTS,
-                            statistics.sets(),
-                            answer);
-                }
-                case TextCommand.Put put -> {
-                    Key key = key(put.key());
-                    write(
-                            Transaction.when(Condition.on(key).exists())
-                                    .then(new Operation.Put(key, NewValue.of(put.value()))),
-                            put.value().length,
-                            commit -> commit.succeeded() ? OK : NOT_FOUND,
-                            statistics.sets(),
-                            answer);
-                }
+                case TextCommand.Post(byte[] key, byte[] value) -> put(Keys.of(key), value, false, answer);
+                case TextCommand.Put(byte[] key, byte[] value) -> put(Keys.of(key), value, true, answer);
                 case TextCommand.Delete delete ->
                     write(
-                            Transaction.of(new Operation.Delete(KeyRange.only(key(delete.key())))),
+                            Transaction.of(new Operation.Delete(KeyRange.only(Keys.of(delete.key())))),
                             0,
                             commit -> commit.changed() ? OK : NOT_FOUND,
                             statistics.deletes(),
                             answer);
-                case TextCommand.Get get -> get(key(get.key()), line, answer);
+                case TextCommand.Get get -> get(Keys.of(get.key()), line, answer);
                 case TextCommand.Invalid _ -> answer.accept(INVALID_COMMAND);
                 case TextCommand.Refused(Failure failure) -> fail(failure, answer);
                 case TextCommand.Dump _, TextCommand.Hopeless _ ->
@@ -101,8 +83,15 @@ final class TextOperations {
         }
     }
 
-    private static Key key(byte[] bytes) {
-        return Keys.of(bytes);
+    /// @param replaces whether the key must exist; otherwise it must not
+    private void put(Key key, byte[] value, boolean replaces, Consumer<byte[]> answer) {
+        Condition condition =
+                replaces ? Condition.on(key).exists() : Condition.on(key).isAbsent();
+        Transaction put = Transaction.when(condition).then(new Operation.Put(key, NewValue.of(value)));
+        Function<Commit, byte[]> meaning = replaces
+                ? commit -> commit.succeeded() ? OK : NOT_FOUND
+                : commit -> commit.succeeded() ? OK : ALREADY_EXISTS;
+        write(put, value.length, meaning, statistics.sets(), answer);
     }
 
     private void write(
@@ -194,10 +183,10 @@ final class TextOperations {
         byte[] bytes = Texts.bytes(found);
         for (int i = 0; line && i < bytes.length; i++) {
             if (bytes[i] == '\n' || bytes[i] == '\r') {
-                throw new RefusedException(Failure.of(
+                throw new RefusedException(
                         ErrorReason.VALUE_NOT_TEXT,
                         "the value of the key " + found.key()
-                                + " has line breaks, which an answer of one line cannot carry; DUMP shows it"));
+                                + " has line breaks, which an answer of one line cannot carry; DUMP shows it");
             }
         }
         return bytes;

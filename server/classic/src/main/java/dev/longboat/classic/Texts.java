@@ -5,7 +5,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.internal.Utf8;
 import dev.longboat.calls.AnswerSender;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Base64;
@@ -28,11 +27,8 @@ final class Texts {
     static byte[] bytes(Key key) {
         byte[] bytes = key.bytes();
         if (!isText(bytes)) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.KEY_NOT_TEXT,
-                    "a key here is not UTF-8 and cannot be sent; in base64 it is " + base64(key),
-                    "key",
-                    base64(key)));
+            String message = "a key here is not UTF-8 and cannot be sent; in base64 it is " + base64(key);
+            throw new RefusedException(ErrorReason.KEY_NOT_TEXT, message, "key", base64(key));
         }
         return bytes;
     }
@@ -47,20 +43,14 @@ final class Texts {
         }
         byte[] bytes = pair.value().bytes();
         if (!isText(bytes)) {
-            throw new RefusedException(notText(pair, "the value of the key " + pair.key()));
+            throw new RefusedException(
+                    ErrorReason.VALUE_NOT_TEXT,
+                    "the value of the key " + pair.key()
+                            + " is not UTF-8 and cannot be sent here; longboat.v1 and keyvalue.KeyValue read it",
+                    "key",
+                    base64(pair.key()));
         }
         return bytes;
-    }
-
-    /// Returns the failure that says that a value is not text and cannot be sent.
-    ///
-    /// @param what names the value in the message
-    static Failure notText(KeyValue pair, String what) {
-        return Failure.of(
-                ErrorReason.VALUE_NOT_TEXT,
-                what + " is not UTF-8 and cannot be sent here; longboat.v1 and keyvalue.KeyValue read it",
-                "key",
-                base64(pair.key()));
     }
 
     static boolean isText(byte[] bytes) {

@@ -9,8 +9,6 @@ import dev.longboat.api.Order;
 import dev.longboat.api.View;
 import dev.longboat.calls.Reply;
 import dev.longboat.grpc.method.ReplySource;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -22,18 +20,21 @@ final class TimestampRange implements ReplySource {
     private final KeyRange range;
     private final View.Bound bound;
 
-    /// The snapshots and cursors that [#close()] closes, the newest first.
-    private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-
     /// Null until the first answer is asked for.
     private volatile @Nullable GuardedSnapshot moment;
 
-    /// Stands at the next key that has a version within the bound. Null until the first answer is
-    /// asked for.
-    private @Nullable Walk withinBound;
+    private @Nullable GuardedSnapshot within;
 
-    /// Stands at the next key that exists, whatever its versions. Null if there is no bound.
-    private @Nullable Walk existing;
+    /// Walks the keys that have a version within the bound. Null until the first answer is asked
+    /// for.
+    private @Nullable KeyCursor withinBound;
+
+    /// Walks the keys that exist, whatever their versions. Null if there is no bound.
+    private @Nullable KeyCursor existing;
+
+    // The pairs at which these two stand.
+    private Optional<KeyValue> nextVersion = Optional.empty();
+    private Optional<KeyValue> nextKey = Optional.empty();
 
     /// @param bound the bound of the versions; [View.Unbounded] for the newest ones
     TimestampRange(GuardedStore store, KeyRange range, View.Bound bound) {
@@ -47,8 +48,8 @@ final class TimestampRange implements ReplySource {
         if (withinBound == null) {
             open();
         }
-        Optional<KeyValue> version = head(withinBound);
-        Optional<KeyValue> key = head(existing);
+        Optional<KeyValue> version = nextVersion;
+        Optional<KeyValue> key = nextKey;
         if (version.isEmpty() && key.isEmpty()) {
             return Optional.empty();
         }
@@ -56,10 +57,10 @@ final class TimestampRange implements ReplySource {
                 ? 1
                 : key.isEmpty() ? -1 : version.get().key().compareTo(key.get().key());
         if (order <= 0) {
-            advance(withinBound);
+            nextVersion = advance(withinBound);
         }
         if (order >= 0) {
-            advance(existing);
+            nextKey = advance(existing);
         }
         return Optional.of(
                 order <= 0
@@ -68,39 +69,30 @@ final class TimestampRange implements ReplySource {
     }
 
     private void open() {
-        GuardedSnapshot now = pinned(store.snapshot(View.NEWEST.skippingForgotten()));
+        GuardedSnapshot now = store.snapshot(View.NEWEST.skippingForgotten());
         moment = now;
-        GuardedSnapshot within = pinned(now.within(bound));
-        withinBound = new Walk(pinned(within.range(range, Order.ASCENDING)));
+        within = now.within(bound);
+        withinBound = within.range(range, Order.ASCENDING);
+        nextVersion = advance(withinBound);
         if (!bound.equals(new View.Unbounded())) {
-            existing = new Walk(pinned(now.keys(range, Order.ASCENDING)));
+            existing = now.keys(range, Order.ASCENDING);
+            nextKey = advance(existing);
         }
     }
 
-    private <T extends AutoCloseable> T pinned(T resource) {
-        opened.push(resource);
-        return resource;
-    }
-
-    private static Optional<KeyValue> head(@Nullable Walk walk) {
-        return walk == null ? Optional.empty() : walk.head;
-    }
-
-    private static void advance(@Nullable Walk walk) {
-        if (walk != null) {
-            walk.advance();
-        }
+    private static Optional<KeyValue> advance(@Nullable KeyCursor cursor) {
+        return cursor != null && cursor.next() ? Optional.of(cursor.current()) : Optional.empty();
     }
 
     @Override
     public int heldBytes() {
-        return withinBound == null ? 0 : withinBound.cursor.bytesAhead();
+        return withinBound == null ? 0 : withinBound.bytesAhead();
     }
 
     @Override
     public void release() {
         if (withinBound != null) {
-            withinBound.cursor.dropAhead();
+            withinBound.dropAhead();
         }
     }
 
@@ -112,28 +104,12 @@ final class TimestampRange implements ReplySource {
 
     @Override
     public void close() {
-        for (AutoCloseable resource : opened) {
-            switch (resource) {
-                case KeyCursor cursor -> cursor.close();
-                case GuardedSnapshot snapshot -> snapshot.close();
-                default -> throw new IllegalStateException("unknown: " + resource);
+        try (GuardedSnapshot _ = moment;
+                GuardedSnapshot _ = within;
+                KeyCursor _ = withinBound) {
+            if (existing != null) {
+                existing.close();
             }
-        }
-        opened.clear();
-    }
-
-    /// A cursor and the pair at which it stands.
-    private static final class Walk {
-        private final KeyCursor cursor;
-        private Optional<KeyValue> head = Optional.empty();
-
-        Walk(KeyCursor cursor) {
-            this.cursor = cursor;
-            advance();
-        }
-
-        void advance() {
-            head = cursor.next() ? Optional.of(cursor.current()) : Optional.empty();
         }
     }
 }

@@ -27,9 +27,8 @@ final class TimestampReplies {
         return Reply.of(
                 new Reply.Bytes(KeyValueVersionReply.KEY_FIELD_NUMBER, Texts.bytes(pair.key())),
                 new Reply.Bytes(KeyValueVersionReply.VAL_FIELD_NUMBER, Texts.bytes(pair)),
-                new Reply.Fields(KeyValueVersionReply.newBuilder()
-                        .setVer(pair.version().stampMs())
-                        .build()));
+                new Reply.Fields(
+                        KeyValueVersionReply.newBuilder().setVer(pair.version().stampMs())));
     }
 
     /// Makes the answer with one version of a key, or a blank one if there is none. May wait for
@@ -58,7 +57,7 @@ final class TimestampReplies {
     /// Makes the blank answer: the key has no version to show, or the request cannot be carried out
     /// as it is.
     static Reply blank(String key) {
-        return Reply.of(KeyValueVersionReply.newBuilder().setKey(key).build());
+        return Reply.of(KeyValueVersionReply.newBuilder().setKey(key));
     }
 
     /// Makes the answer to a put that is done. May wait for the disk.
@@ -69,18 +68,18 @@ final class TimestampReplies {
         KeyVersion written = put.written();
         PutReply.Builder head = PutReply.newBuilder().setVer(written.stampMs());
         Reply.Part key = new Reply.Bytes(PutReply.KEY_FIELD_NUMBER, Texts.bytes(written.key()));
-        return put.previous()
-                .map(previous -> Reply.of(
-                        key,
-                        new Reply.Bytes(PutReply.OLD_VAL_FIELD_NUMBER, oldValue(previous, written, budget)),
-                        new Reply.Fields(
-                                head.setOldVer(previous.version().stampMs()).build())))
-                .orElseGet(() -> Reply.of(key, new Reply.Fields(head.build())));
+        if (put.previous().isEmpty()) {
+            return Reply.of(key, new Reply.Fields(head));
+        }
+        KeyValue previous = put.previous().get();
+        Reply.Part old = new Reply.Bytes(PutReply.OLD_VAL_FIELD_NUMBER, oldValue(previous, written, budget));
+        return Reply.of(
+                key, old, new Reply.Fields(head.setOldVer(previous.version().stampMs())));
     }
 
     /// Makes the answer to a put that cannot be carried out as it is.
     static Reply refusedPut(String key) {
-        return Reply.of(PutReply.newBuilder().setKey(key).build());
+        return Reply.of(PutReply.newBuilder().setKey(key));
     }
 
     private static byte[] oldValue(KeyValue previous, KeyVersion written, ConnectionBudget budget) {
@@ -88,35 +87,34 @@ final class TimestampReplies {
             long bytes = previous.value().size();
             if (bytes <= BasicService.COMMON_ANSWER_BYTES_MAX
                     && bytes > Math.max(Limits.OUTCOME_BYTES, budget.room())) {
-                throw new RefusedException(Failure.of(
-                        ErrorReason.OVERLOADED, "the connection has no memory left for " + bytes + " bytes"));
+                throw new RefusedException(
+                        ErrorReason.OVERLOADED, "the connection has no memory left for " + bytes + " bytes");
             }
             return Texts.bytes(previous);
         } catch (RuntimeException e) {
             Failure failure = Failures.ofRead(e);
-            throw new RefusedException(Failure.of(
+            throw new RefusedException(
                     failure.reason(),
                     "the put is done, its version is " + written.stampMs() + "; but what it replaced cannot be"
                             + " answered: " + failure.message(),
                     "applied",
                     "yes",
                     "version",
-                    written.stampMs()));
+                    written.stampMs());
         }
     }
 
     /// Returns the answer that replaces an error in all calls except puts.
     static Optional<Reply> inPlaceOf(Failure failure) {
         return isUnreachable(failure)
-                ? Optional.of(Reply.of(
-                        KeyValueVersionReply.newBuilder().setVer(UNREACHABLE).build()))
+                ? Optional.of(Reply.of(KeyValueVersionReply.newBuilder().setVer(UNREACHABLE)))
                 : Optional.empty();
     }
 
     /// Returns the answer that replaces an error of a put.
     static Optional<Reply> inPlaceOfPut(Failure failure) {
         return isUnreachable(failure)
-                ? Optional.of(Reply.of(PutReply.newBuilder().setVer(UNREACHABLE).build()))
+                ? Optional.of(Reply.of(PutReply.newBuilder().setVer(UNREACHABLE)))
                 : Optional.empty();
     }
 

@@ -45,6 +45,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The timestamp interface, the service `project.KeyValueStore`: keys and values are text, and a
 /// version is identified by its stamp. Safe for concurrent use.
@@ -71,7 +72,7 @@ public final class TimestampService {
         ServiceAssembly service = new ServiceAssembly(generated);
         for (MethodDescriptor<?, ?> method : generated.getMethods()) {
             switch (String.valueOf(method.getBareMethodName())) {
-                case "Get" -> service.method(method, keys(), unary((request, responder) -> get(request, responder)));
+                case "Get" -> service.method(method, keys(), unary(this::get));
                 case "Del" -> service.method(method, keys(), unary(this::delete));
                 case "Trim" -> service.method(method, keys(), unary(this::trim));
                 case "Put" ->
@@ -122,13 +123,11 @@ public final class TimestampService {
         switch (lookup) {
             case Lookup.Found found -> responder.answer(TimestampReplies.of(found.pair()));
             case Lookup.Absent _ -> responder.answer(TimestampReplies.blank(key.text()));
-            case Lookup.OnDisk _ ->
-                resources
-                        .readers()
-                        .readConfirmed(
-                                responder,
-                                () -> responder.answer(TimestampReplies.of(
-                                        key.text(), responder.store().get(key, view))));
+            case Lookup.OnDisk _ -> {
+                Runnable read = () -> responder.answer(
+                        TimestampReplies.of(key.text(), responder.store().get(key, view)));
+                resources.readers().readConfirmed(responder, read);
+            }
             case Lookup.Unconfirmed(var later) ->
                 Reading.when(later, responder, now -> answer(now, key, view, responder));
         }
@@ -145,25 +144,20 @@ public final class TimestampService {
     private CompletableFuture<ReplySource> getAll(List<KeyRequest> requests, GuardedStore store) {
         View.Bound bound =
                 bound(requests.stream().mapToLong(KeyRequest::getVer).max().orElse(0));
-        return store.barrier()
-                .thenApply(_ -> answers(
-                        requests,
-                        store.locally(
-                                () -> store.snapshot(View.NEWEST.within(bound).skippingForgotten()))));
+        return store.barrier().thenApply(_ -> {
+            View view = View.NEWEST.within(bound).skippingForgotten();
+            return answers(requests, store.locally(() -> store.snapshot(view)));
+        });
     }
 
     /// @param moment is closed with the source
     private ReplySource answers(List<KeyRequest> requests, GuardedSnapshot moment) {
-        return ReplySource.of(
-                requests.stream()
-                        .map(request -> {
-                            statistics.gets().increment();
-                            return TimestampReplies.of(
-                                    request.getKey(),
-                                    Texts.key(request.getKeyBytes()).flatMap(moment::get));
-                        })
-                        .iterator(),
-                moment);
+        Stream<Reply> answers = requests.stream().map(request -> {
+            statistics.gets().increment();
+            Optional<Key> key = Texts.key(request.getKeyBytes());
+            return TimestampReplies.of(request.getKey(), key.flatMap(moment::get));
+        });
+        return ReplySource.of(answers.iterator(), moment);
     }
 
     private void put(KeyValueRequest request, Responder responder) {
@@ -246,23 +240,17 @@ public final class TimestampService {
             responder.answer(TimestampReplies.blank(request.getKey()));
             return;
         }
-        Writing.start(
-                responder,
-                () -> new Removals(responder::store, resources.readers().steps(responder), responder.connectionBudget())
-                        .remove(List.of(key.get()), operation),
-                removed -> {
-                    statistics.deletes().increment();
-                    resources
-                            .readers()
-                            .execute(
-                                    responder.connectionBudget(),
-                                    () -> Writing.tell(responder, () -> {
-                                        try (removed) {
-                                            responder.done(
-                                                    TimestampReplies.of(request.getKey(), removed.of(key.get())));
-                                        }
-                                    }));
-                });
+        ConnectionBudget budget = responder.connectionBudget();
+        Removals removals = new Removals(responder::store, resources.readers().steps(responder), budget);
+        Writing.start(responder, () -> removals.remove(List.of(key.get()), operation), removed -> {
+            statistics.deletes().increment();
+            Runnable answer = () -> {
+                try (removed) {
+                    responder.done(TimestampReplies.of(request.getKey(), removed.of(key.get())));
+                }
+            };
+            resources.readers().execute(budget, () -> Writing.tell(responder, answer));
+        });
     }
 
     private static Operation purge(Key key) {
@@ -271,8 +259,7 @@ public final class TimestampService {
 
     private ReplySource deleteRange(
             dev.longboat.proto.project.KeyRange request, GuardedStore store, ConnectionBudget budget, Runnable signal) {
-        Removals removals =
-                new Removals(() -> store, step -> resources.readers().execute(budget, step), budget);
+        Removals removals = new Removals(() -> store, resources.readers().furtherSteps(budget), budget);
         return new PurgedRange(store, removals, from(request), to(request), statistics.deletes()::increment, signal);
     }
 
@@ -286,16 +273,13 @@ public final class TimestampService {
         return removal.thenApply(removed -> {
             statistics.deletes().add(removed.found().size());
             Set<Key> answered = new LinkedHashSet<>();
-            return ReplySource.ofDoneWork(
-                    requests.stream()
-                            .map(request -> Texts.key(request.getKeyBytes())
-                                    .filter(answered::add)
-                                    .flatMap(removed::of)
-                                    .map(TimestampReplies::removed)
-                                    .orElseGet(() -> TimestampReplies.blank(request.getKey())))
-                            .iterator(),
-                    removed.before(),
-                    removed::close);
+            Stream<Reply> answers = requests.stream()
+                    .map(request -> Texts.key(request.getKeyBytes())
+                            .filter(answered::add)
+                            .flatMap(removed::of)
+                            .map(TimestampReplies::removed)
+                            .orElseGet(() -> TimestampReplies.blank(request.getKey())));
+            return ReplySource.ofDoneWork(answers.iterator(), removed.before(), removed::close);
         });
     }
 

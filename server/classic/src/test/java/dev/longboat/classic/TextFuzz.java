@@ -31,13 +31,13 @@ public final class TextFuzz {
         for (int at = 0; at < input.length; at += piece) {
             framing.append(Unpooled.wrappedBuffer(input, at, Math.min(piece, input.length - at)));
             for (var line = framing.nextLine(); line.isPresent(); line = framing.nextLine()) {
-                commands.add(shown(TextCommand.of(line.get())));
+                commands.add(shown(line.get().command()));
             }
             if (framing.bytesHeld() > HELD_BYTES_MAX) {
                 throw new AssertionError(framing.bytesHeld() + " bytes are held");
             }
         }
-        framing.rest().ifPresent(rest -> commands.add(shown(TextCommand.of(rest))));
+        framing.rest().ifPresent(rest -> commands.add(shown(rest.command())));
         return commands;
     }
 

@@ -8,50 +8,30 @@ import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.calls.RefusedException;
-import dev.longboat.etcdproto.AuthDisableRequest;
-import dev.longboat.etcdproto.AuthDisableResponse;
-import dev.longboat.etcdproto.AuthEnableRequest;
-import dev.longboat.etcdproto.AuthEnableResponse;
+import dev.longboat.calls.Reply;
 import dev.longboat.etcdproto.AuthGrpc;
 import dev.longboat.etcdproto.AuthRoleAddRequest;
-import dev.longboat.etcdproto.AuthRoleAddResponse;
-import dev.longboat.etcdproto.AuthRoleDeleteRequest;
-import dev.longboat.etcdproto.AuthRoleDeleteResponse;
 import dev.longboat.etcdproto.AuthRoleGetRequest;
 import dev.longboat.etcdproto.AuthRoleGetResponse;
 import dev.longboat.etcdproto.AuthRoleGrantPermissionRequest;
-import dev.longboat.etcdproto.AuthRoleGrantPermissionResponse;
-import dev.longboat.etcdproto.AuthRoleListRequest;
 import dev.longboat.etcdproto.AuthRoleListResponse;
 import dev.longboat.etcdproto.AuthRoleRevokePermissionRequest;
-import dev.longboat.etcdproto.AuthRoleRevokePermissionResponse;
-import dev.longboat.etcdproto.AuthStatusRequest;
 import dev.longboat.etcdproto.AuthStatusResponse;
 import dev.longboat.etcdproto.AuthUserAddRequest;
-import dev.longboat.etcdproto.AuthUserAddResponse;
 import dev.longboat.etcdproto.AuthUserChangePasswordRequest;
-import dev.longboat.etcdproto.AuthUserChangePasswordResponse;
-import dev.longboat.etcdproto.AuthUserDeleteRequest;
-import dev.longboat.etcdproto.AuthUserDeleteResponse;
 import dev.longboat.etcdproto.AuthUserGetRequest;
 import dev.longboat.etcdproto.AuthUserGetResponse;
-import dev.longboat.etcdproto.AuthUserGrantRoleRequest;
-import dev.longboat.etcdproto.AuthUserGrantRoleResponse;
-import dev.longboat.etcdproto.AuthUserListRequest;
 import dev.longboat.etcdproto.AuthUserListResponse;
-import dev.longboat.etcdproto.AuthUserRevokeRoleRequest;
-import dev.longboat.etcdproto.AuthUserRevokeRoleResponse;
 import dev.longboat.etcdproto.AuthenticateRequest;
 import dev.longboat.etcdproto.AuthenticateResponse;
-import dev.longboat.etcdproto.ResponseHeader;
 import dev.longboat.grpc.method.AccessMethods;
 import dev.longboat.grpc.method.LoginMethod;
-import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
 /// Implements the service `etcdserverpb.Auth` over the [Accounts] that all APIs share. Its handlers
@@ -69,69 +49,36 @@ final class AuthService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(AuthGrpc.getServiceDescriptor())
-                .method(
-                        AuthGrpc.getAuthenticateMethod(),
-                        context.requests(AuthenticateRequest.parser()),
-                        new LoginMethod<>(context.resources(), this::authenticate))
-                .method(
-                        AuthGrpc.getAuthEnableMethod(),
-                        context.requests(AuthEnableRequest.parser()),
-                        change(this::enable))
-                .method(
-                        AuthGrpc.getAuthDisableMethod(),
-                        context.requests(AuthDisableRequest.parser()),
-                        change(this::disable))
-                .method(
-                        AuthGrpc.getAuthStatusMethod(),
-                        context.requests(AuthStatusRequest.parser()),
-                        read(this::status))
-                .method(
-                        AuthGrpc.getUserAddMethod(),
-                        context.requests(AuthUserAddRequest.parser()),
-                        change(this::addUser))
-                .method(AuthGrpc.getUserGetMethod(), context.requests(AuthUserGetRequest.parser()), read(this::getUser))
+        return context.service(AuthGrpc.getServiceDescriptor())
+                .method(AuthGrpc.getAuthenticateMethod(), new LoginMethod<>(context.resources(), this::authenticate))
+                .method(AuthGrpc.getAuthEnableMethod(), change((by, _) -> accounts.enforce(by)))
+                .method(AuthGrpc.getAuthDisableMethod(), change((by, _) -> accounts.suspend(by)))
+                .method(AuthGrpc.getAuthStatusMethod(), read((by, _) -> status(by)))
+                .method(AuthGrpc.getUserAddMethod(), change(this::addUser))
+                .method(AuthGrpc.getUserGetMethod(), read(this::getUser))
                 .method(
                         AuthGrpc.getUserListMethod(),
-                        context.requests(AuthUserListRequest.parser()),
-                        read(this::listUsers))
+                        read((by, _) -> AuthUserListResponse.newBuilder().addAllUsers(accounts.userNames(by))))
                 .method(
                         AuthGrpc.getUserDeleteMethod(),
-                        context.requests(AuthUserDeleteRequest.parser()),
-                        change(this::deleteUser))
-                .method(
-                        AuthGrpc.getUserChangePasswordMethod(),
-                        context.requests(AuthUserChangePasswordRequest.parser()),
-                        change(this::changePassword))
+                        change((by, request) -> accounts.deleteUser(by, request.getName())))
+                .method(AuthGrpc.getUserChangePasswordMethod(), change(this::changePassword))
                 .method(
                         AuthGrpc.getUserGrantRoleMethod(),
-                        context.requests(AuthUserGrantRoleRequest.parser()),
-                        change(this::grantRole))
+                        change((by, request) -> accounts.grantRole(by, request.getUser(), request.getRole())))
                 .method(
                         AuthGrpc.getUserRevokeRoleMethod(),
-                        context.requests(AuthUserRevokeRoleRequest.parser()),
-                        change(this::revokeRole))
-                .method(
-                        AuthGrpc.getRoleAddMethod(),
-                        context.requests(AuthRoleAddRequest.parser()),
-                        change(this::addRole))
-                .method(AuthGrpc.getRoleGetMethod(), context.requests(AuthRoleGetRequest.parser()), read(this::getRole))
+                        change((by, request) -> accounts.revokeRole(by, request.getName(), request.getRole())))
+                .method(AuthGrpc.getRoleAddMethod(), change(this::addRole))
+                .method(AuthGrpc.getRoleGetMethod(), read(this::getRole))
                 .method(
                         AuthGrpc.getRoleListMethod(),
-                        context.requests(AuthRoleListRequest.parser()),
-                        read(this::listRoles))
+                        read((by, _) -> AuthRoleListResponse.newBuilder().addAllRoles(accounts.roleNames(by))))
                 .method(
                         AuthGrpc.getRoleDeleteMethod(),
-                        context.requests(AuthRoleDeleteRequest.parser()),
-                        change(this::deleteRole))
-                .method(
-                        AuthGrpc.getRoleGrantPermissionMethod(),
-                        context.requests(AuthRoleGrantPermissionRequest.parser()),
-                        change(this::grantPermission))
-                .method(
-                        AuthGrpc.getRoleRevokePermissionMethod(),
-                        context.requests(AuthRoleRevokePermissionRequest.parser()),
-                        change(this::revokePermission))
+                        change((by, request) -> accounts.deleteRole(by, request.getRole())))
+                .method(AuthGrpc.getRoleGrantPermissionMethod(), change(this::grantPermission))
+                .method(AuthGrpc.getRoleRevokePermissionMethod(), change(this::revokePermission))
                 .build();
     }
 
@@ -141,157 +88,102 @@ final class AuthService implements BindableService {
             String token = accounts.login(request.getName(), request.getPassword(), from, before)
                     .token();
             return AuthenticateResponse.newBuilder()
-                    .setHeader(header())
+                    .setHeader(context.headers().at(revision()))
                     .setToken(token)
                     .build();
         } catch (AccountException e) {
             throw refusal(e);
         } catch (UnauthenticatedException e) {
             if (e.waitMillis() == 0 && context.resources().access().quarantine().isActive()) {
-                throw new RefusedException(EtcdFailures.verbatim(
+                throw EtcdFailures.refusal(
                         Status.Code.INVALID_ARGUMENT,
-                        EtcdError.AUTHENTICATION_FAILED.status().getDescription() + "; " + e.getMessage()));
+                        EtcdError.AUTHENTICATION_FAILED.status().getDescription() + "; " + e.getMessage());
             }
             throw e.waitMillis() > 0 ? e : EtcdError.AUTHENTICATION_FAILED.refusal();
         }
     }
 
-    private AuthEnableResponse enable(Principal by, AuthEnableRequest request) {
-        accounts.enforce(by);
-        return AuthEnableResponse.newBuilder().setHeader(header()).build();
-    }
-
-    private AuthDisableResponse disable(Principal by, AuthDisableRequest request) {
-        accounts.suspend(by);
-        return AuthDisableResponse.newBuilder().setHeader(header()).build();
-    }
-
     /// The revision of etcd's users begins at 1.
-    private AuthStatusResponse status(Principal by, AuthStatusRequest request) {
+    private AuthStatusResponse.Builder status(Principal by) {
         Accounts.Status status = accounts.status(by);
         return AuthStatusResponse.newBuilder()
-                .setHeader(header())
                 .setEnabled(status.isEnforced())
-                .setAuthRevision(status.changeCount() + 1)
-                .build();
+                .setAuthRevision(status.changeCount() + 1);
     }
 
-    private AuthUserAddResponse addUser(Principal by, AuthUserAddRequest request) {
-        if (request.getName().isEmpty()) {
-            throw EtcdError.USER_NAME_EMPTY.refusal();
-        }
+    private void addUser(Principal by, AuthUserAddRequest request) {
+        EtcdError.USER_NAME_EMPTY.throwIf(request.getName().isEmpty());
         requireNoHash(request.getHashedPassword());
         boolean hasPassword =
                 !request.getOptions().getNoPassword() && !request.getPassword().isEmpty();
         accounts.addUser(by, request.getName(), hasPassword ? Optional.of(request.getPassword()) : Optional.empty());
-        return AuthUserAddResponse.newBuilder().setHeader(header()).build();
     }
 
-    private AuthUserGetResponse getUser(Principal by, AuthUserGetRequest request) {
-        return AuthUserGetResponse.newBuilder()
-                .addAllRoles(accounts.rolesOf(by, request.getName()))
-                .setHeader(header())
-                .build();
+    private AuthUserGetResponse.Builder getUser(Principal by, AuthUserGetRequest request) {
+        return AuthUserGetResponse.newBuilder().addAllRoles(accounts.rolesOf(by, request.getName()));
     }
 
-    private AuthUserListResponse listUsers(Principal by, AuthUserListRequest request) {
-        return AuthUserListResponse.newBuilder()
-                .addAllUsers(accounts.userNames(by))
-                .setHeader(header())
-                .build();
-    }
-
-    private AuthUserDeleteResponse deleteUser(Principal by, AuthUserDeleteRequest request) {
-        accounts.deleteUser(by, request.getName());
-        return AuthUserDeleteResponse.newBuilder().setHeader(header()).build();
-    }
-
-    private AuthUserChangePasswordResponse changePassword(Principal by, AuthUserChangePasswordRequest request) {
+    private void changePassword(Principal by, AuthUserChangePasswordRequest request) {
         requireNoHash(request.getHashedPassword());
         accounts.changePassword(by, request.getName(), request.getPassword());
-        return AuthUserChangePasswordResponse.newBuilder().setHeader(header()).build();
     }
 
-    private AuthUserGrantRoleResponse grantRole(Principal by, AuthUserGrantRoleRequest request) {
-        accounts.grantRole(by, request.getUser(), request.getRole());
-        return AuthUserGrantRoleResponse.newBuilder().setHeader(header()).build();
-    }
-
-    private AuthUserRevokeRoleResponse revokeRole(Principal by, AuthUserRevokeRoleRequest request) {
-        accounts.revokeRole(by, request.getName(), request.getRole());
-        return AuthUserRevokeRoleResponse.newBuilder().setHeader(header()).build();
-    }
-
-    private AuthRoleAddResponse addRole(Principal by, AuthRoleAddRequest request) {
-        if (request.getName().isEmpty()) {
-            throw EtcdError.ROLE_NAME_EMPTY.refusal();
-        }
+    private void addRole(Principal by, AuthRoleAddRequest request) {
+        EtcdError.ROLE_NAME_EMPTY.throwIf(request.getName().isEmpty());
         accounts.addRole(by, request.getName());
-        return AuthRoleAddResponse.newBuilder().setHeader(header()).build();
     }
 
-    private AuthRoleGetResponse getRole(Principal by, AuthRoleGetRequest request) {
+    private AuthRoleGetResponse.Builder getRole(Principal by, AuthRoleGetRequest request) {
         return AuthRoleGetResponse.newBuilder()
                 .addAllPerm(accounts.permissionsOf(by, request.getRole()).stream()
                         .map(Permissions::message)
-                        .toList())
-                .setHeader(header())
-                .build();
+                        .toList());
     }
 
-    private AuthRoleListResponse listRoles(Principal by, AuthRoleListRequest request) {
-        return AuthRoleListResponse.newBuilder()
-                .addAllRoles(accounts.roleNames(by))
-                .setHeader(header())
-                .build();
-    }
-
-    private AuthRoleDeleteResponse deleteRole(Principal by, AuthRoleDeleteRequest request) {
-        accounts.deleteRole(by, request.getRole());
-        return AuthRoleDeleteResponse.newBuilder().setHeader(header()).build();
-    }
-
-    private AuthRoleGrantPermissionResponse grantPermission(Principal by, AuthRoleGrantPermissionRequest request) {
-        if (!request.hasPerm()) {
-            throw EtcdError.PERMISSION_NOT_GIVEN.refusal();
-        }
+    private void grantPermission(Principal by, AuthRoleGrantPermissionRequest request) {
+        EtcdError.PERMISSION_NOT_GIVEN.throwIf(!request.hasPerm());
         accounts.grantPermission(by, request.getName(), Permissions.of(request.getPerm()));
-        return AuthRoleGrantPermissionResponse.newBuilder().setHeader(header()).build();
     }
 
-    private AuthRoleRevokePermissionResponse revokePermission(Principal by, AuthRoleRevokePermissionRequest request) {
+    private void revokePermission(Principal by, AuthRoleRevokePermissionRequest request) {
         accounts.revokePermission(
                 by,
                 request.getRole(),
                 Permissions.keys(request.getKey(), request.getRangeEnd())
                         .orElseThrow(EtcdError.PERMISSION_NOT_GRANTED::refusal));
-        return AuthRoleRevokePermissionResponse.newBuilder().setHeader(header()).build();
     }
 
     private static void requireNoHash(String hashedPassword) {
         if (!hashedPassword.isEmpty()) {
-            throw new RefusedException(EtcdFailures.verbatim(
+            throw EtcdFailures.refusal(
                     Status.Code.INVALID_ARGUMENT,
-                    "Longboat hashes passwords with Argon2id and takes no bcrypt hash: send the password itself"));
+                    "Longboat hashes passwords with Argon2id and takes no bcrypt hash: send the password itself");
         }
     }
 
-    /// Returns the header of a response. Its revision is the node's, because a user without any
-    /// right may not ask the store.
-    private ResponseHeader header() {
-        return context.headers().at(context.resources().membership().here().getRevision());
+    /// Returns the revision for the header of a response. It is the node's, because a user without
+    /// any right may not ask the store.
+    private long revision() {
+        return context.resources().membership().here().getRevision();
     }
 
-    private <Q> UnaryMethod<Q> read(BiFunction<Principal, Q, MessageLite> call) {
-        return methods.read(withEtcdErrors(call));
+    /// @param call returns the response without its header
+    private <Q> UnaryMethod<Q> read(BiFunction<Principal, Q, MessageLite.Builder> call) {
+        return methods.read(withEtcdErrors((by, request) -> {
+            Reply.Part fields = new Reply.Fields(call.apply(by, request));
+            return Reply.of(context.headers().part(revision()), fields);
+        }));
     }
 
-    private <Q> UnaryMethod<Q> change(BiFunction<Principal, Q, MessageLite> call) {
-        return methods.change(withEtcdErrors(call));
+    /// The response to a change is only a header.
+    private <Q> UnaryMethod<Q> change(BiConsumer<Principal, Q> call) {
+        return methods.change(withEtcdErrors((by, request) -> {
+            call.accept(by, request);
+            return Reply.of(context.headers().part(revision()));
+        }));
     }
 
-    private static <Q> BiFunction<Principal, Q, MessageLite> withEtcdErrors(
-            BiFunction<Principal, Q, MessageLite> call) {
+    private static <Q> BiFunction<Principal, Q, Reply> withEtcdErrors(BiFunction<Principal, Q, Reply> call) {
         return (by, request) -> {
             try {
                 return call.apply(by, request);

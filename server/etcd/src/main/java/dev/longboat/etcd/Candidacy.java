@@ -21,7 +21,6 @@ import dev.longboat.calls.Failure;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.LeaseIds;
 import dev.longboat.calls.Reading;
-import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
@@ -70,7 +69,7 @@ final class Candidacy {
         this.own = own;
         this.responder = responder;
         this.response = response;
-        this.readers = step -> resources.readers().execute(responder.connectionBudget(), step);
+        this.readers = resources.readers().furtherSteps(responder.connectionBudget());
     }
 
     /// Begins a candidacy, or goes on with the one that the lease has, which keeps its place.
@@ -84,9 +83,7 @@ final class Candidacy {
             Optional<ByteString> value,
             Responder responder,
             Response response) {
-        if (lease < 0) {
-            throw EtcdError.LEASE_NOT_FOUND.refusal();
-        }
+        EtcdError.LEASE_NOT_FOUND.throwIf(lease < 0);
         long id = lease == 0 ? LeaseIds.draw(responder.store()) : lease;
         Key key = candidates.key(id);
         byte[] bytes = value.orElse(ByteString.EMPTY).toByteArray();
@@ -94,12 +91,8 @@ final class Candidacy {
                 ? Condition.on(key).value(Condition.Is.EQUAL, bytes)
                 : Condition.on(key).exists();
         Operation put = new Operation.Put(key, NewValue.of(bytes), id);
-        Transaction join = Transaction.when(isThere)
-                .then(Operation.get(key))
-                .otherwise(
-                        lease == 0
-                                ? new Operation[] {new Operation.Grant(id, TTL_MILLIS), put}
-                                : new Operation[] {put});
+        List<Operation> create = lease == 0 ? List.of(new Operation.Grant(id, TTL_MILLIS), put) : List.of(put);
+        Transaction join = new Transaction(List.of(isThere), List.of(Operation.get(key)), create);
         Writing.commit(responder, () -> join, commit -> {
             Candidacy joined = new Candidacy(resources, candidates, version(commit), responder, response);
             resources.draining().add(joined.whenDraining);
@@ -133,9 +126,7 @@ final class Candidacy {
 
     /// Answers the call if it is first, and otherwise begins to wait.
     private void look() {
-        if (resources.draining().begun()) {
-            throw EtcdError.STOPPED.refusal();
-        }
+        EtcdError.STOPPED.throwIf(resources.draining().begun());
         GuardedStore store = responder.store();
         long revision;
         Optional<KeyVersion> before;
@@ -143,7 +134,7 @@ final class Candidacy {
             if (now.get(own.key())
                     .filter(found -> found.version().createRevision() == own.createRevision())
                     .isEmpty()) {
-                throw new RefusedException(EtcdFailures.verbatim(Status.Code.UNKNOWN, "mutex: session is expired"));
+                throw EtcdFailures.refusal(Status.Code.UNKNOWN, "mutex: session is expired");
             }
             revision = now.revision();
             before = candidates.lastBefore(now, own.createRevision());
@@ -193,9 +184,7 @@ final class Candidacy {
                 ? EtcdFailures.verbatim(Status.Code.CANCELLED, "context canceled")
                 : Failures.ofRead(why);
         var _ = CompletableFuture.completedFuture(deletion(own.key(), own.createRevision()))
-                .thenCompose(deletion -> responder
-                        .store()
-                        .commitAsync(deletion, responder.connectionBudget().caller()))
+                .thenCompose(deletion -> responder.store().commitAsync(deletion, responder.caller()))
                 .whenComplete((_, _) -> responder.fail(failure));
     }
 

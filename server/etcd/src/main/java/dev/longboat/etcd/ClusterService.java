@@ -1,5 +1,6 @@
 package dev.longboat.etcd;
 
+import com.google.protobuf.MessageLite;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ClusterChanges;
 import dev.longboat.calls.Reading;
@@ -8,18 +9,14 @@ import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
 import dev.longboat.etcdproto.ClusterGrpc;
 import dev.longboat.etcdproto.Member;
-import dev.longboat.etcdproto.MemberAddRequest;
-import dev.longboat.etcdproto.MemberListRequest;
 import dev.longboat.etcdproto.MemberListResponse;
 import dev.longboat.etcdproto.MemberPromoteRequest;
 import dev.longboat.etcdproto.MemberPromoteResponse;
 import dev.longboat.etcdproto.MemberRemoveRequest;
 import dev.longboat.etcdproto.MemberRemoveResponse;
-import dev.longboat.etcdproto.MemberUpdateRequest;
 import dev.longboat.etcdproto.MoveLeaderRequest;
 import dev.longboat.etcdproto.MoveLeaderResponse;
 import dev.longboat.etcdproto.ResponseHeader;
-import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterStatus;
@@ -30,6 +27,7 @@ import io.grpc.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Implements etcd's service `Cluster`, and `MoveLeader` of `Maintenance`, over our membership. Its
 /// handlers never block. Safe for concurrent use.
@@ -52,26 +50,15 @@ final class ClusterService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(ClusterGrpc.getServiceDescriptor())
+        return context.service(ClusterGrpc.getServiceDescriptor())
                 .method(
                         ClusterGrpc.getMemberListMethod(),
-                        context.requests(MemberListRequest.parser()),
                         UnaryMethod.forObservers(resources, (_, responder) -> list(responder)))
-                .method(
-                        ClusterGrpc.getMemberRemoveMethod(),
-                        context.requests(MemberRemoveRequest.parser()),
-                        context.unary(this::remove))
-                .method(
-                        ClusterGrpc.getMemberPromoteMethod(),
-                        context.requests(MemberPromoteRequest.parser()),
-                        context.unary(this::promote))
-                .method(
-                        ClusterGrpc.getMemberAddMethod(),
-                        context.requests(MemberAddRequest.parser()),
-                        context.unary((_, responder) -> refuse(responder, NO_ADDING)))
+                .method(ClusterGrpc.getMemberRemoveMethod(), context.unary(this::remove))
+                .method(ClusterGrpc.getMemberPromoteMethod(), context.unary(this::promote))
+                .method(ClusterGrpc.getMemberAddMethod(), context.unary((_, responder) -> refuse(responder, NO_ADDING)))
                 .method(
                         ClusterGrpc.getMemberUpdateMethod(),
-                        context.requests(MemberUpdateRequest.parser()),
                         context.unary((_, responder) -> refuse(responder, NO_UPDATING)))
                 .build();
     }
@@ -87,10 +74,8 @@ final class ClusterService implements BindableService {
         responder.store().requireLogin();
         withStatus(
                 responder,
-                status -> responder.answer(Reply.of(MemberListResponse.newBuilder()
-                        .setHeader(header())
-                        .addAllMembers(members(status))
-                        .build())));
+                status -> responder.answer(Reply.of(
+                        MemberListResponse.newBuilder().setHeader(header()).addAllMembers(members(status)))));
     }
 
     private void remove(MemberRemoveRequest request, Responder responder) {
@@ -100,10 +85,7 @@ final class ClusterService implements BindableService {
             members(status).stream()
                     .filter(member -> member.getID() != request.getID())
                     .forEach(response::addMembers);
-            change(
-                    responder,
-                    ClusterChange.newBuilder().setRemove(node.getId()),
-                    header -> responder.done(Reply.of(response.setHeader(header).build())));
+            change(responder, ClusterChange.newBuilder().setRemove(node.getId()), response::setHeader);
         });
     }
 
@@ -118,10 +100,7 @@ final class ClusterService implements BindableService {
                 response.addMembers(
                         member.toBuilder().setIsLearner(member.getIsLearner() && member.getID() != request.getID()));
             }
-            change(
-                    responder,
-                    ClusterChange.newBuilder().setPromote(node.getId()),
-                    header -> responder.done(Reply.of(response.setHeader(header).build())));
+            change(responder, ClusterChange.newBuilder().setPromote(node.getId()), response::setHeader);
         });
     }
 
@@ -135,12 +114,11 @@ final class ClusterService implements BindableService {
             NodeState target = find(status, request.getTargetID())
                     .filter(NodeState::getVoter)
                     .orElseThrow(EtcdError.BAD_LEADER_TRANSFEREE::refusal);
-            Consumer<ResponseHeader> done = header -> responder.done(
-                    Reply.of(MoveLeaderResponse.newBuilder().setHeader(header).build()));
+            MoveLeaderResponse.Builder response = MoveLeaderResponse.newBuilder();
             if (target.getId().equals(here.getId())) {
-                done.accept(header());
+                responder.done(Reply.of(response.setHeader(header())));
             } else {
-                change(responder, ClusterChange.newBuilder().setTransfer(target.getId()), done);
+                change(responder, ClusterChange.newBuilder().setTransfer(target.getId()), response::setHeader);
             }
         });
     }
@@ -154,11 +132,13 @@ final class ClusterService implements BindableService {
         Reading.when(resources.membership().status(), responder, then);
     }
 
-    private void change(Responder responder, ClusterChange.Builder change, Consumer<ResponseHeader> done) {
+    /// @param response adds the header to the response
+    private void change(
+            Responder responder, ClusterChange.Builder change, Function<ResponseHeader, MessageLite.Builder> response) {
         Writing.start(
                 responder,
                 () -> ClusterChanges.change(resources, responder.store().principal(), change.build()),
-                _ -> done.accept(header()));
+                _ -> responder.done(Reply.of(response.apply(header()))));
     }
 
     private Optional<NodeState> find(ClusterStatus status, long id) {

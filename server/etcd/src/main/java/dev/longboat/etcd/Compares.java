@@ -7,7 +7,6 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.api.internal.ValueContent;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.grpc.method.SharedBytes;
@@ -39,7 +38,7 @@ final class Compares {
     }
 
     private static RefusedException unknown(String what) {
-        return new RefusedException(Failure.of(ErrorReason.CONDITION_INVALID, "a compare has the unknown " + what));
+        return new RefusedException(ErrorReason.CONDITION_INVALID, "a compare has the unknown " + what);
     }
 
     /// Whether etcd finds that a condition holds where there is no key. It compares zeros then, and

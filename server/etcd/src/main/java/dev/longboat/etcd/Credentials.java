@@ -1,5 +1,7 @@
 package dev.longboat.etcd;
 
+import static dev.longboat.grpc.method.Admission.AUTHORIZATION;
+
 import dev.longboat.etcdproto.AuthGrpc;
 import dev.longboat.grpc.method.GrpcSetup;
 import io.grpc.Metadata;
@@ -15,8 +17,7 @@ enum Credentials {
     PASSWORD(EtcdError.TOO_MANY_REQUESTS);
 
     private static final Metadata.Key<String> TOKEN_HEADER = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> AUTHORIZATION =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
     private static final String BEARER = "Bearer ";
 
     private final EtcdError refusal;
@@ -31,18 +32,15 @@ enum Credentials {
         String token = headers.get(TOKEN_HEADER);
         String shown = token == null || token.isEmpty() ? headers.get(AUTHORIZATION) : token;
         headers.discardAll(AUTHORIZATION);
-        boolean hasToken = false;
         if (shown != null && !shown.isEmpty()) {
             boolean hasScheme = shown.regionMatches(true, 0, BEARER, 0, BEARER.length());
             headers.put(AUTHORIZATION, hasScheme ? shown : BEARER + shown);
-            hasToken = true;
         }
-        if (call.getMethodDescriptor()
-                .getFullMethodName()
-                .equals(AuthGrpc.getAuthenticateMethod().getFullMethodName())) {
+        String method = call.getMethodDescriptor().getFullMethodName();
+        if (method.equals(AuthGrpc.getAuthenticateMethod().getFullMethodName())) {
             return PASSWORD;
         }
-        if (hasToken) {
+        if (headers.containsKey(AUTHORIZATION)) {
             return TOKEN;
         }
         return call.getAttributes().get(GrpcSetup.CERTIFIED_USER) == null ? NONE : CERTIFICATE;

@@ -1,6 +1,5 @@
 package dev.longboat.etcd;
 
-import com.google.protobuf.ByteString;
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Key;
@@ -21,8 +20,6 @@ import dev.longboat.etcdproto.LeaderKey;
 import dev.longboat.etcdproto.LeaderRequest;
 import dev.longboat.etcdproto.ProclaimRequest;
 import dev.longboat.etcdproto.ResignRequest;
-import dev.longboat.grpc.method.FailureReply;
-import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -39,31 +36,17 @@ record ElectionService(EtcdContext context) implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(ElectionGrpc.getServiceDescriptor())
-                .method(
-                        ElectionGrpc.getCampaignMethod(),
-                        context.requests(CampaignRequest.parser()),
-                        context.write(this::campaign))
-                .method(
-                        ElectionGrpc.getProclaimMethod(),
-                        context.requests(ProclaimRequest.parser()),
-                        context.write(this::proclaim))
-                .method(
-                        ElectionGrpc.getLeaderMethod(),
-                        context.requests(LeaderRequest.parser()),
-                        context.unary(this::leader))
+        return context.service(ElectionGrpc.getServiceDescriptor())
+                .method(ElectionGrpc.getCampaignMethod(), context.write(this::campaign))
+                .method(ElectionGrpc.getProclaimMethod(), context.write(this::proclaim))
+                .method(ElectionGrpc.getLeaderMethod(), context.unary(this::leader))
                 .method(
                         ElectionGrpc.getObserveMethod(),
-                        context.requests(LeaderRequest.parser()),
-                        new StreamedMethod<LeaderRequest>(
+                        new StreamedMethod<>(
                                 context.resources(),
                                 (request, store, _, signal) ->
-                                        new Observation(context, new Candidates(request.getName()), store, signal),
-                                FailureReply.NONE))
-                .method(
-                        ElectionGrpc.getResignMethod(),
-                        context.requests(ResignRequest.parser()),
-                        context.unary(this::resign))
+                                        new Observation(context, new Candidates(request.getName()), store, signal)))
+                .method(ElectionGrpc.getResignMethod(), context.unary(this::resign))
                 .build();
     }
 
@@ -78,10 +61,9 @@ record ElectionService(EtcdContext context) implements BindableService {
                         .setHeader(context.headers().at(revision))
                         .setLeader(LeaderKey.newBuilder()
                                 .setName(request.getName())
-                                .setKey(ByteString.copyFrom(own.key().bytes()))
+                                .setKey(Keys.bytes(own.key()))
                                 .setRev(own.createRevision())
-                                .setLease(own.lease()))
-                        .build()));
+                                .setLease(own.lease()))));
     }
 
     /// Changes the value of a candidate. The request must name a lease, or the key would outlive
@@ -92,9 +74,7 @@ record ElectionService(EtcdContext context) implements BindableService {
         }
         LeaderKey leader = request.getLeader();
         Key key = Keys.of(leader.getKey());
-        if (leader.getLease() <= 0) {
-            throw EtcdError.LEASE_NOT_FOUND.refusal();
-        }
+        EtcdError.LEASE_NOT_FOUND.throwIf(leader.getLease() <= 0);
         Writing.commit(
                 responder,
                 () -> Transaction.when(Condition.on(key).createRevision(Condition.Is.EQUAL, leader.getRev()))

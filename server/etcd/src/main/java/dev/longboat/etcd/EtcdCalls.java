@@ -2,7 +2,7 @@ package dev.longboat.etcd;
 
 import dev.longboat.calls.Failure;
 import dev.longboat.proto.v1.ErrorReason;
-import io.grpc.ForwardingServerCall;
+import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
@@ -19,38 +19,27 @@ record EtcdCalls(BiConsumer<String, Failure> failures) implements ServerIntercep
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         Credentials credentials = Credentials.normalize(call, headers);
-        return next.startCall(new Translated<>(call, credentials, LeaderPresence.isRequired(headers)), headers);
-    }
-
-    /// A call whose failure is translated. Safe for concurrent use as far as the call is.
-    private final class Translated<Q, R> extends ForwardingServerCall.SimpleForwardingServerCall<Q, R> {
-        private final Credentials credentials;
-        private final boolean requiresLeader;
-
-        Translated(ServerCall<Q, R> call, Credentials credentials, boolean requiresLeader) {
-            super(call);
-            this.credentials = credentials;
-            this.requiresLeader = requiresLeader;
-        }
-
-        @Override
-        public void close(Status status, Metadata trailers) {
-            if (status.isOk()) {
-                super.close(status, trailers);
-                return;
+        boolean requiresLeader = LeaderPresence.isRequired(headers);
+        ServerCall<Q, R> translating = new SimpleForwardingServerCall<>(call) {
+            @Override
+            public void close(Status status, Metadata trailers) {
+                if (status.isOk()) {
+                    super.close(status, trailers);
+                    return;
+                }
+                // Our details stay behind, because Go's client would prefer the status in them.
+                super.close(Failure.sent(status, trailers).map(this::translated).orElse(status), new Metadata());
             }
-            // Our details stay behind, because Go's client would prefer the status in them.
-            super.close(
-                    EtcdFailures.sent(status, trailers).map(this::translated).orElse(status), new Metadata());
-        }
 
-        private Status translated(Failure failure) {
-            failures.accept(getMethodDescriptor().getFullMethodName(), failure);
-            if (failure.reason() == ErrorReason.UNAUTHENTICATED) {
-                return credentials.refusal().status();
+            private Status translated(Failure failure) {
+                failures.accept(getMethodDescriptor().getFullMethodName(), failure);
+                if (failure.reason() == ErrorReason.UNAUTHENTICATED) {
+                    return credentials.refusal().status();
+                }
+                boolean isStream = !getMethodDescriptor().getType().serverSendsOneMessage();
+                return isStream ? EtcdFailures.ofStream(failure, requiresLeader) : EtcdFailures.of(failure);
             }
-            boolean isStream = !getMethodDescriptor().getType().serverSendsOneMessage();
-            return isStream ? EtcdFailures.ofStream(failure, requiresLeader) : EtcdFailures.of(failure);
-        }
+        };
+        return next.startCall(translating, headers);
     }
 }

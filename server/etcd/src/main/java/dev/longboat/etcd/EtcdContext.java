@@ -1,32 +1,30 @@
 package dev.longboat.etcd;
 
-import com.google.protobuf.Message;
-import com.google.protobuf.Parser;
 import dev.longboat.access.Rights;
 import dev.longboat.calls.CallResources;
 import dev.longboat.etcd.metrics.EtcdMetrics;
-import dev.longboat.grpc.method.ReceivedMarshaller;
+import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
+import io.grpc.ServiceDescriptor;
 
 /// What every service of the etcd API is made from. Safe for concurrent use.
 public record EtcdContext(CallResources resources, EtcdOptions options, Headers headers, EtcdMetrics metrics) {
-    /// Returns what reads the requests of a method, and refuses those that are too long.
-    ///
-    /// @param <M> the request
-    public <M extends Message> ReceivedMarshaller<M> requests(Parser<M> parser) {
-        return new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(parser), options.requestBytesMax());
+    /// Begins a service, which refuses the requests that are too long.
+    ServiceAssembly service(ServiceDescriptor generated) {
+        return new ServiceAssembly(generated, options.requestBytesMax());
+    }
+
+    /// Throws if the server is stopping, to end a call that would not end by itself.
+    void requireRunning() {
+        EtcdError.STOPPED.throwIf(resources.draining().begun());
     }
 
     /// Returns a method with one request and one response.
-    ///
-    /// @param <Q> the request
     public <Q> UnaryMethod<Q> unary(UnaryMethod.Handler<Q> handler) {
         return new UnaryMethod<>(resources, handler);
     }
 
     /// Like [#unary], for a write whose handler gets a [WritingResponder].
-    ///
-    /// @param <Q> the request
     <Q> UnaryMethod<Q> write(UnaryMethod.Handler<Q> handler) {
         return this.<Q>unary((request, responder) -> {
                     RaisedAlarms.check(resources.access().alarms(), request);

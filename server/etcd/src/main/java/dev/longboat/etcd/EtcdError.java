@@ -14,8 +14,6 @@ public enum EtcdError {
     TOO_MANY_OPERATIONS(Code.INVALID_ARGUMENT, "too many operations in txn request"),
     DUPLICATE_KEY(Code.INVALID_ARGUMENT, "duplicate key given in txn request"),
     INVALID_SORT_OPTION(Code.INVALID_ARGUMENT, "invalid sort option"),
-    INVALID_CLIENT_API_VERSION(Code.INVALID_ARGUMENT, "invalid client api version"),
-    MEMBER_URLS_INVALID(Code.INVALID_ARGUMENT, "given member URLs are invalid"),
     REQUEST_TOO_LARGE(Code.INVALID_ARGUMENT, "request is too large"),
     USER_NAME_EMPTY(Code.INVALID_ARGUMENT, "user name is empty"),
     ROLE_NAME_EMPTY(Code.INVALID_ARGUMENT, "role name is empty"),
@@ -30,7 +28,6 @@ public enum EtcdError {
     LEASE_NOT_FOUND(Code.NOT_FOUND, "requested lease not found"),
     MEMBER_NOT_FOUND(Code.NOT_FOUND, "member not found"),
     LEASE_EXISTS(Code.FAILED_PRECONDITION, "lease already exists"),
-    NOT_ENOUGH_STARTED_MEMBERS(Code.FAILED_PRECONDITION, "re-configuration failed due to not enough started members"),
     MEMBER_NOT_LEARNER(Code.FAILED_PRECONDITION, "can only promote a learner member"),
     LEARNER_NOT_READY(Code.FAILED_PRECONDITION, "can only promote a learner member which is in sync with leader"),
     ROOT_USER_MISSING(Code.FAILED_PRECONDITION, "root user does not exist"),
@@ -49,9 +46,7 @@ public enum EtcdError {
     NO_LEADER(Code.UNAVAILABLE, "no leader"),
     STOPPED(Code.UNAVAILABLE, "server stopped"),
     TIMED_OUT(Code.UNAVAILABLE, "request timed out"),
-    UNHEALTHY(Code.UNAVAILABLE, "unhealthy cluster"),
-    CORRUPT(Code.DATA_LOSS, "corrupt cluster"),
-    WATCH_CANCELED(Code.CANCELLED, "watch canceled");
+    CORRUPT(Code.DATA_LOSS, "corrupt cluster");
 
     private final Code code;
     private final String text;
@@ -79,5 +74,12 @@ public enum EtcdError {
     /// Returns the exception that a handler throws to end its call with this error.
     public RefusedException refusal() {
         return new RefusedException(failure());
+    }
+
+    /// Ends the call with this error if a rule is broken.
+    void throwIf(boolean isBroken) {
+        if (isBroken) {
+            throw refusal();
+        }
     }
 }

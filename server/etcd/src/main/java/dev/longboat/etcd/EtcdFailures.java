@@ -1,14 +1,9 @@
 package dev.longboat.etcd;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.rpc.ErrorInfo;
 import dev.longboat.calls.Failure;
+import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
-import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.protobuf.StatusProto;
-import java.util.Optional;
 
 /// Translates our failures into etcd's errors. The code decides whether a client tries again, and
 /// the text whether it lists again or logs in again. A failure that etcd does not know keeps our
@@ -22,6 +17,11 @@ public final class EtcdFailures {
     /// Returns a failure that reaches the client with exactly this code and text.
     public static Failure verbatim(Status.Code code, String text) {
         return Failure.of(ErrorReason.ERROR_REASON_UNSPECIFIED, text, CODE, code);
+    }
+
+    /// Returns the exception that ends a call with a [#verbatim] failure.
+    static RefusedException refusal(Status.Code code, String text) {
+        return new RefusedException(verbatim(code, text));
     }
 
     /// Returns the status with which a failure ends a call that has one response.
@@ -77,25 +77,5 @@ public final class EtcdFailures {
         int advice = message.indexOf("; --etcd-history all");
         Status status = EtcdError.NO_SPACE.status();
         return advice < 0 ? status : status.withDescription(status.getDescription() + message.substring(advice));
-    }
-
-    /// Returns the failure that a handler has ended its call with; empty if the status is not one
-    /// of ours.
-    static Optional<Failure> sent(Status status, Metadata trailers) {
-        com.google.rpc.Status sent = StatusProto.fromStatusAndTrailers(status, trailers);
-        return sent.getDetailsList().stream()
-                .filter(detail -> detail.is(ErrorInfo.class))
-                .map(EtcdFailures::unpack)
-                .map(info ->
-                        new Failure(ErrorReason.valueOf(info.getReason()), sent.getMessage(), info.getMetadataMap(), 0))
-                .findFirst();
-    }
-
-    private static ErrorInfo unpack(Any detail) {
-        try {
-            return detail.unpack(ErrorInfo.class);
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the details of a failure cannot be read", e);
-        }
     }
 }

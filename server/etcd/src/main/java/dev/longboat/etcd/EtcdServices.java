@@ -2,13 +2,12 @@ package dev.longboat.etcd;
 
 import dev.longboat.calls.CallResources;
 import dev.longboat.etcd.metrics.EtcdMetrics;
-import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// Assembles the gRPC services of the etcd API. Safe for concurrent use.
 public final class EtcdServices {
@@ -19,20 +18,19 @@ public final class EtcdServices {
     public EtcdServices(CallResources resources, Supplier<UUID> storeId, LocalMember local, EtcdOptions options) {
         EtcdMetrics metrics = new EtcdMetrics(
                 resources, options.version().server(), options.version().minor());
-        this.context = new EtcdContext(resources, options, Headers.following(resources, storeId), metrics);
-        List<BindableService> services = new ArrayList<>();
+        this.context = new EtcdContext(resources, options, new Headers(resources, storeId), metrics);
         Responses responses = new Responses(context);
-        services.add(new KvService(context, responses));
-        services.add(new AuthService(context));
         LeaderPresence leader = LeaderPresence.following(resources);
-        services.add(new WatchService(context, leader));
-        services.add(new LeaseService(context, leader, responses));
-        services.add(new LockService(context));
-        services.add(new ElectionService(context));
         ClusterService cluster = new ClusterService(context, local);
-        services.add(cluster);
-        services.add(new MaintenanceService(context, local, cluster));
-        this.definitions = services.stream()
+        this.definitions = Stream.of(
+                        new KvService(context, responses),
+                        new AuthService(context),
+                        new WatchService(context, leader),
+                        new LeaseService(context, leader, responses),
+                        new LockService(context),
+                        new ElectionService(context),
+                        cluster,
+                        new MaintenanceService(context, local, cluster))
                 .map(service -> ServerInterceptors.intercept(service, leader, new EtcdCalls(metrics.refusals()::note)))
                 .map(metrics.calls()::around)
                 .toList();

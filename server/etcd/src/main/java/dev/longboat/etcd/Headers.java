@@ -22,21 +22,16 @@ public final class Headers {
     /// A header that lacks only the revision.
     private volatile ResponseHeader known = ResponseHeader.getDefaultInstance();
 
-    private Headers(CallResources resources, Supplier<UUID> storeId) {
+    /// Makes headers that follow the term of the node until the timer of the resources ends.
+    Headers(CallResources resources, Supplier<UUID> storeId) {
         this.resources = resources;
         this.storeId = storeId;
-    }
-
-    /// Returns headers that follow the term of the node until the timer of the resources ends.
-    static Headers following(CallResources resources, Supplier<UUID> storeId) {
-        Headers headers = new Headers(resources, storeId);
-        headers.refresh();
+        refresh();
         if (resources.node().getRole() != NodeState.Role.ALONE) {
             var _ = resources
                     .timer()
-                    .scheduleWithFixedDelay(headers::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
+                    .scheduleWithFixedDelay(this::refresh, REFRESH_MILLIS, REFRESH_MILLIS, TimeUnit.MILLISECONDS);
         }
-        return headers;
     }
 
     private void refresh() {

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /// One call of `LeaseKeepAlive`. Renewals overlap, because a client renews all its leases on one
@@ -38,9 +39,7 @@ final class KeepAlives implements DuplexSource {
 
     @Override
     public Optional<Reply> next() {
-        if (context.resources().draining().begun()) {
-            throw EtcdError.STOPPED.refusal();
-        }
+        context.requireRunning();
         while (underWay.size() < UNDER_WAY_MAX && requests.size() > 0) {
             requests.peek().ifPresent(this::renew);
         }
@@ -56,12 +55,9 @@ final class KeepAlives implements DuplexSource {
         LeaseKeepAliveResponse.Builder response = LeaseKeepAliveResponse.newBuilder()
                 .setHeader(context.headers().at(store.revision()))
                 .setID(request.getID());
+        Executor readers = context.resources().readers().furtherSteps(requests.budget());
         CompletableFuture<Optional<Duration>> ttl = request.getID() > 0
-                ? store.withWriteOnly()
-                        .sharedLeases()
-                        .renew(
-                                request.getID(),
-                                work -> context.resources().readers().execute(requests.budget(), work))
+                ? store.withWriteOnly().sharedLeases().renew(request.getID(), readers)
                 : CompletableFuture.completedFuture(Optional.empty());
         CompletableFuture<LeaseKeepAliveResponse> renewed = ttl.thenApply(found ->
                 response.setTTL(found.map(LeaseService::seconds).orElse(0L)).build());

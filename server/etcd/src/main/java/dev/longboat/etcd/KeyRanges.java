@@ -13,15 +13,18 @@ public final class KeyRanges {
     ///
     /// @throws dev.longboat.calls.RefusedException when the key is empty, or alone and too long
     public static KeyRange of(ByteString key, ByteString end) {
-        if (key.isEmpty()) {
-            throw EtcdError.KEY_NOT_PROVIDED.refusal();
-        }
+        require(key);
         if (end.isEmpty()) {
-            return KeyRange.only(Keys.of(key));
+            return Keys.only(key);
         }
         // No key comes before the zero byte, and rights on all keys begin at no bytes.
         byte[] from = isZeroByte(key) ? new byte[0] : key.toByteArray();
         return (isZeroByte(end) ? KeyRange.from(from) : KeyRange.between(from, end.toByteArray())).confirmed();
+    }
+
+    /// Refuses an empty key.
+    static void require(ByteString key) {
+        EtcdError.KEY_NOT_PROVIDED.throwIf(key.isEmpty());
     }
 
     private static boolean isZeroByte(ByteString bytes) {

@@ -4,12 +4,7 @@ import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
 import dev.longboat.etcdproto.CompactionRequest;
-import dev.longboat.etcdproto.DeleteRangeRequest;
 import dev.longboat.etcdproto.KVGrpc;
-import dev.longboat.etcdproto.PutRequest;
-import dev.longboat.etcdproto.RangeRequest;
-import dev.longboat.etcdproto.TxnRequest;
-import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -28,25 +23,18 @@ final class KvService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(KVGrpc.getServiceDescriptor())
-                .method(KVGrpc.getRangeMethod(), context.requests(RangeRequest.parser()), context.unary(ranges::range))
+        return context.service(KVGrpc.getServiceDescriptor())
+                .method(KVGrpc.getRangeMethod(), context.unary(ranges::range))
                 .method(
                         KVGrpc.getRangeStreamMethod(),
-                        context.requests(RangeRequest.parser()),
-                        StreamedMethod.<RangeRequest>ofFreshness(
+                        StreamedMethod.ofFreshness(
                                 context.resources(),
                                 RangeQuery::freshness,
                                 (request, store, _, _) -> ranges.stream(request, store)))
-                .method(KVGrpc.getPutMethod(), context.requests(PutRequest.parser()), context.write(writes::put))
-                .method(
-                        KVGrpc.getDeleteRangeMethod(),
-                        context.requests(DeleteRangeRequest.parser()),
-                        context.write(writes::delete))
-                .method(KVGrpc.getTxnMethod(), context.requests(TxnRequest.parser()), context.write(writes::txn))
-                .method(
-                        KVGrpc.getCompactMethod(),
-                        context.requests(CompactionRequest.parser()),
-                        context.write(this::compact))
+                .method(KVGrpc.getPutMethod(), context.write(writes::put))
+                .method(KVGrpc.getDeleteRangeMethod(), context.write(writes::delete))
+                .method(KVGrpc.getTxnMethod(), context.write(writes::txn))
+                .method(KVGrpc.getCompactMethod(), context.write(this::compact))
                 .build();
     }
 
@@ -60,9 +48,6 @@ final class KvService implements BindableService {
             return;
         }
         Writing.start(
-                responder,
-                () -> store.compactAsync(
-                        request.getRevision(), responder.connectionBudget().caller()),
-                _ -> answer.run());
+                responder, () -> store.compactAsync(request.getRevision(), responder.caller()), _ -> answer.run());
     }
 }

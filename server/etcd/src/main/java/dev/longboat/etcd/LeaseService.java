@@ -21,14 +21,11 @@ import dev.longboat.calls.Writing;
 import dev.longboat.etcdproto.LeaseGrantRequest;
 import dev.longboat.etcdproto.LeaseGrantResponse;
 import dev.longboat.etcdproto.LeaseGrpc;
-import dev.longboat.etcdproto.LeaseKeepAliveRequest;
-import dev.longboat.etcdproto.LeaseLeasesRequest;
 import dev.longboat.etcdproto.LeaseLeasesResponse;
 import dev.longboat.etcdproto.LeaseRevokeRequest;
 import dev.longboat.etcdproto.LeaseTimeToLiveRequest;
 import dev.longboat.etcdproto.LeaseTimeToLiveResponse;
 import dev.longboat.grpc.method.DuplexMethod;
-import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -39,6 +36,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
@@ -66,28 +64,17 @@ final class LeaseService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(LeaseGrpc.getServiceDescriptor())
-                .method(
-                        LeaseGrpc.getLeaseGrantMethod(),
-                        context.requests(LeaseGrantRequest.parser()),
-                        context.write(this::grant))
-                .method(
-                        LeaseGrpc.getLeaseRevokeMethod(),
-                        context.requests(LeaseRevokeRequest.parser()),
-                        context.write(this::revoke))
+        return context.service(LeaseGrpc.getServiceDescriptor())
+                .method(LeaseGrpc.getLeaseGrantMethod(), context.write(this::grant))
+                .method(LeaseGrpc.getLeaseRevokeMethod(), context.write(this::revoke))
                 .method(
                         LeaseGrpc.getLeaseKeepAliveMethod(),
-                        context.requests(LeaseKeepAliveRequest.parser()),
-                        new DuplexMethod<LeaseKeepAliveRequest>(
+                        new DuplexMethod<>(
                                 context.resources(),
                                 (requests, headers) -> new KeepAlives(context, requests, leader.reasonToEnd(headers))))
-                .method(
-                        LeaseGrpc.getLeaseTimeToLiveMethod(),
-                        context.requests(LeaseTimeToLiveRequest.parser()),
-                        context.unary(this::timeToLive))
+                .method(LeaseGrpc.getLeaseTimeToLiveMethod(), context.unary(this::timeToLive))
                 .method(
                         LeaseGrpc.getLeaseLeasesMethod(),
-                        context.requests(LeaseLeasesRequest.parser()),
                         context.unary((_, responder) ->
                                 sendList(lists, responder, memory -> list(responder.store(), memory))))
                 .build();
@@ -102,8 +89,8 @@ final class LeaseService implements BindableService {
     private void grant(LeaseGrantRequest request, Responder responder) {
         long seconds = Math.max(request.getTTL(), TTL_SECONDS_MIN);
         if (request.getID() < 0) {
-            throw new RefusedException(EtcdFailures.verbatim(
-                    Status.Code.INVALID_ARGUMENT, "the id of a lease must be positive, or 0 to have one chosen"));
+            throw EtcdFailures.refusal(
+                    Status.Code.INVALID_ARGUMENT, "the id of a lease must be positive, or 0 to have one chosen");
         }
         long id = request.getID() == 0 ? LeaseIds.draw(responder.store()) : request.getID();
         Writing.commit(
@@ -112,15 +99,12 @@ final class LeaseService implements BindableService {
                 commit -> responder.done(Reply.of(LeaseGrantResponse.newBuilder()
                         .setHeader(context.headers().at(commit.storeRevision()))
                         .setID(id)
-                        .setTTL(seconds)
-                        .build())));
+                        .setTTL(seconds))));
     }
 
     /// Ends a lease. For a caller who may not write every key, its keys are looked at first.
     private void revoke(LeaseRevokeRequest request, Responder responder) {
-        if (request.getID() <= 0) {
-            throw EtcdError.LEASE_NOT_FOUND.refusal();
-        }
+        EtcdError.LEASE_NOT_FOUND.throwIf(request.getID() <= 0);
         Runnable revoke = () -> Writing.start(
                 responder,
                 () -> revoke(request.getID(), Long.MAX_VALUE, responder),
@@ -136,19 +120,14 @@ final class LeaseService implements BindableService {
     /// up meanwhile. Returns the revision of the last one.
     private CompletableFuture<Long> revoke(long id, long grantedBy, Responder responder) {
         Transaction step = Transaction.of(new Operation.Revoke(id, Operation.Revoke.KEYS_MAX, grantedBy));
-        return responder
-                .store()
-                .commitAsync(step, responder.connectionBudget().caller())
-                .thenCompose(commit -> {
-                    OperationResult.Revoke result =
-                            (OperationResult.Revoke) commit.results().getFirst();
-                    if (!result.ended() && !commit.changed()) {
-                        throw EtcdError.PERMISSION_DENIED.refusal();
-                    }
-                    return result.ended()
-                            ? CompletableFuture.completedFuture(commit.storeRevision())
-                            : revokeRest(id, commit.storeRevision(), responder);
-                });
+        return responder.store().commitAsync(step, responder.caller()).thenCompose(commit -> {
+            OperationResult.Revoke result =
+                    (OperationResult.Revoke) commit.results().getFirst();
+            EtcdError.PERMISSION_DENIED.throwIf(!result.ended() && !commit.changed());
+            return result.ended()
+                    ? CompletableFuture.completedFuture(commit.storeRevision())
+                    : revokeRest(id, commit.storeRevision(), responder);
+        });
     }
 
     /// Goes on with a revocation. The lease may expire meanwhile, which finishes it too.
@@ -156,7 +135,7 @@ final class LeaseService implements BindableService {
         return CompletableFuture.completedFuture(revision)
                 .thenComposeAsync(
                         grantedBy -> revoke(id, grantedBy, responder),
-                        step -> context.resources().readers().execute(responder.connectionBudget(), step))
+                        context.resources().readers().furtherSteps(responder.connectionBudget()))
                 .exceptionallyCompose(thrown -> {
                     Failure failure = Failures.ofWrite(thrown);
                     return failure.reason() == ErrorReason.LEASE_NOT_FOUND
@@ -170,11 +149,9 @@ final class LeaseService implements BindableService {
 
     private void timeToLive(LeaseTimeToLiveRequest request, Responder responder) {
         GuardedStore store = responder.store();
+        Executor readers = context.resources().readers().furtherSteps(responder.connectionBudget());
         CompletableFuture<Optional<LeaseStatus>> asked = request.getID() > 0
-                ? store.sharedLeases()
-                        .status(
-                                request.getID(),
-                                work -> context.resources().readers().execute(responder.connectionBudget(), work))
+                ? store.sharedLeases().status(request.getID(), readers)
                 : CompletableFuture.completedFuture(Optional.empty());
         Reading.when(asked, responder, found -> {
             LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder()
@@ -189,20 +166,18 @@ final class LeaseService implements BindableService {
                         responder,
                         memory -> withKeys(response.clone(), found.get().lease(), responder.store(), memory));
             } else {
-                responder.answer(Reply.of(response.build()));
+                responder.answer(Reply.of(response));
             }
         });
     }
 
     /// Makes a list and sends it. One that finds no memory is dropped, and made again later.
     private void sendList(ReaderPool pool, Responder responder, Function<PendingResponse, Reply> making) {
-        Reading.when(
-                responder.store().barrier(),
-                responder,
-                _ -> responses.read(pool, responder, () -> {
-                    PendingResponse memory = new PendingResponse(responder, responses);
-                    memory.send(() -> making.apply(memory));
-                }));
+        Runnable work = () -> {
+            PendingResponse memory = new PendingResponse(responder, responses);
+            memory.send(() -> making.apply(memory));
+        };
+        Reading.when(responder.store().barrier(), responder, _ -> responses.read(pool, responder, work));
     }
 
     private static Reply withKeys(
@@ -211,7 +186,7 @@ final class LeaseService implements BindableService {
             memory.hold((long) ITEM_BYTES + key.size());
             response.addKeys(UnsafeByteOperations.unsafeWrap(key.bytes()));
         });
-        return Reply.of(response.build());
+        return Reply.of(response);
     }
 
     /// A lease in a list. Immutable.
@@ -230,8 +205,7 @@ final class LeaseService implements BindableService {
         all.sort(Comparator.comparingLong(Listed::remainingMillis));
         LeaseLeasesResponse.Builder response =
                 LeaseLeasesResponse.newBuilder().setHeader(context.headers().at(store.revision()));
-        all.forEach(each -> response.addLeases(
-                dev.longboat.etcdproto.LeaseStatus.newBuilder().setID(each.id())));
-        return Reply.of(response.build());
+        all.forEach(each -> response.addLeasesBuilder().setID(each.id()));
+        return Reply.of(response);
     }
 }

@@ -1,7 +1,5 @@
 package dev.longboat.etcd;
 
-import com.google.protobuf.ByteString;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.calls.Keys;
@@ -12,7 +10,6 @@ import dev.longboat.etcdproto.LockGrpc;
 import dev.longboat.etcdproto.LockRequest;
 import dev.longboat.etcdproto.LockResponse;
 import dev.longboat.etcdproto.UnlockRequest;
-import dev.longboat.grpc.method.ServiceAssembly;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.util.Optional;
@@ -22,12 +19,9 @@ import java.util.Optional;
 record LockService(EtcdContext context) implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(LockGrpc.getServiceDescriptor())
-                .method(LockGrpc.getLockMethod(), context.requests(LockRequest.parser()), context.write(this::lock))
-                .method(
-                        LockGrpc.getUnlockMethod(),
-                        context.requests(UnlockRequest.parser()),
-                        context.unary(this::unlock))
+        return context.service(LockGrpc.getServiceDescriptor())
+                .method(LockGrpc.getLockMethod(), context.write(this::lock))
+                .method(LockGrpc.getUnlockMethod(), context.unary(this::unlock))
                 .build();
     }
 
@@ -40,14 +34,13 @@ record LockService(EtcdContext context) implements BindableService {
                 responder,
                 (own, revision) -> Reply.of(LockResponse.newBuilder()
                         .setHeader(context.headers().at(revision))
-                        .setKey(ByteString.copyFrom(own.key().bytes()))
-                        .build()));
+                        .setKey(Keys.bytes(own.key()))));
     }
 
     private void unlock(UnlockRequest request, Responder responder) {
         Writing.commit(
                 responder,
-                () -> Transaction.of(new Operation.Delete(KeyRange.only(Keys.of(request.getKey())))),
+                () -> Transaction.of(new Operation.Delete(Keys.only(request.getKey()))),
                 commit -> responder.done(Reply.of(context.headers().part(commit.storeRevision()))));
     }
 }

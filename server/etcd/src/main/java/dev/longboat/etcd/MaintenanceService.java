@@ -13,20 +13,13 @@ import dev.longboat.etcdproto.AlarmMember;
 import dev.longboat.etcdproto.AlarmRequest;
 import dev.longboat.etcdproto.AlarmResponse;
 import dev.longboat.etcdproto.AlarmType;
-import dev.longboat.etcdproto.DefragmentRequest;
 import dev.longboat.etcdproto.DefragmentResponse;
-import dev.longboat.etcdproto.DowngradeRequest;
 import dev.longboat.etcdproto.HashKVRequest;
 import dev.longboat.etcdproto.HashKVResponse;
-import dev.longboat.etcdproto.HashRequest;
 import dev.longboat.etcdproto.HashResponse;
 import dev.longboat.etcdproto.MaintenanceGrpc;
-import dev.longboat.etcdproto.MoveLeaderRequest;
 import dev.longboat.etcdproto.ResponseHeader;
-import dev.longboat.etcdproto.SnapshotRequest;
-import dev.longboat.etcdproto.StatusRequest;
 import dev.longboat.etcdproto.StatusResponse;
-import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.StreamedMethod;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.grpc.method.VacuumedSource;
@@ -56,40 +49,22 @@ final class MaintenanceService implements BindableService {
 
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(MaintenanceGrpc.getServiceDescriptor())
+        return context.service(MaintenanceGrpc.getServiceDescriptor())
                 .method(
                         MaintenanceGrpc.getStatusMethod(),
-                        context.requests(StatusRequest.parser()),
                         UnaryMethod.forObservers(resources, (_, responder) -> status(responder)))
-                .method(
-                        MaintenanceGrpc.getAlarmMethod(),
-                        context.requests(AlarmRequest.parser()),
-                        UnaryMethod.forObservers(resources, this::alarm))
-                .method(
-                        MaintenanceGrpc.getDefragmentMethod(),
-                        context.requests(DefragmentRequest.parser()),
-                        context.unary((_, responder) -> defragment(responder)))
-                .method(
-                        MaintenanceGrpc.getHashMethod(),
-                        context.requests(HashRequest.parser()),
-                        context.unary((_, responder) -> hash(responder)))
-                .method(
-                        MaintenanceGrpc.getHashKVMethod(),
-                        context.requests(HashKVRequest.parser()),
-                        context.unary(this::hashKv))
+                .method(MaintenanceGrpc.getAlarmMethod(), UnaryMethod.forObservers(resources, this::alarm))
+                .method(MaintenanceGrpc.getDefragmentMethod(), context.unary((_, responder) -> defragment(responder)))
+                .method(MaintenanceGrpc.getHashMethod(), context.unary((_, responder) -> hash(responder)))
+                .method(MaintenanceGrpc.getHashKVMethod(), context.unary(this::hashKv))
                 .method(
                         MaintenanceGrpc.getSnapshotMethod(),
-                        context.requests(SnapshotRequest.parser()),
-                        new StreamedMethod<SnapshotRequest>(
+                        new StreamedMethod<>(
                                 resources,
                                 (_, store, _, signal) -> new VacuumedSource(store, signal, new SnapshotReplies(store))))
-                .method(
-                        MaintenanceGrpc.getMoveLeaderMethod(),
-                        context.requests(MoveLeaderRequest.parser()),
-                        context.unary(cluster::moveLeader))
+                .method(MaintenanceGrpc.getMoveLeaderMethod(), context.unary(cluster::moveLeader))
                 .method(
                         MaintenanceGrpc.getDowngradeMethod(),
-                        context.requests(DowngradeRequest.parser()),
                         context.unary((_, responder) -> ClusterService.refuse(responder, NO_DOWNGRADING)))
                 .build();
     }
@@ -123,7 +98,7 @@ final class MaintenanceService implements BindableService {
         RaisedAlarms.of(resources.access().alarms())
                 .forEach(alarm -> status.addErrors(
                         "memberID:" + Long.toUnsignedString(alarm.getMemberID()) + " alarm:" + alarm.getAlarm() + " "));
-        responder.answer(Reply.of(status.build()));
+        responder.answer(Reply.of(status));
     }
 
     private void alarm(AlarmRequest request, Responder responder) {
@@ -160,7 +135,7 @@ final class MaintenanceService implements BindableService {
                 changed.addAlarms(alarm);
             }
         }
-        responder.done(Reply.of(changed.setHeader(header()).build()));
+        responder.done(Reply.of(changed.setHeader(header())));
     }
 
     /// @param wanted the kind of alarms to list; `NONE` for all
@@ -188,8 +163,7 @@ final class MaintenanceService implements BindableService {
         Reading.when(
                 responder.store().space().relieve(),
                 responder,
-                _ -> responder.answer(Reply.of(
-                        DefragmentResponse.newBuilder().setHeader(header()).build())));
+                _ -> responder.answer(Reply.of(DefragmentResponse.newBuilder().setHeader(header()))));
     }
 
     private void hash(Responder responder) {
@@ -198,8 +172,7 @@ final class MaintenanceService implements BindableService {
             KeysHash hash = KeysHash.of(responder.store(), 0);
             responder.answer(Reply.of(HashResponse.newBuilder()
                     .setHeader(context.headers().at(hash.revision()))
-                    .setHash(hash.crc32c())
-                    .build()));
+                    .setHash(hash.crc32c())));
         });
     }
 
@@ -207,9 +180,7 @@ final class MaintenanceService implements BindableService {
         requireAdmin(responder, "hash the store");
         resources.readers().read(responder, () -> {
             long compacted = responder.store().compactedRevision();
-            if (request.getRevision() > 0 && request.getRevision() < compacted) {
-                throw EtcdError.COMPACTED.refusal();
-            }
+            EtcdError.COMPACTED.throwIf(request.getRevision() > 0 && request.getRevision() < compacted);
             KeysHash hash = KeysHash.of(responder.store(), Math.max(0, request.getRevision()));
             responder.answer(Reply.of(HashKVResponse.newBuilder()
                     .setHeader(

@@ -48,15 +48,12 @@ final class Observation implements ReplySource {
     static Reply response(EtcdContext context, KeyValue leader, long revision) {
         return Reply.of(LeaderResponse.newBuilder()
                 .setHeader(context.headers().at(revision))
-                .setKv(KeyValues.message(leader))
-                .build());
+                .setKv(KeyValues.message(leader)));
     }
 
     @Override
     public Optional<Reply> next() {
-        if (context.resources().draining().begun()) {
-            throw EtcdError.STOPPED.refusal();
-        }
+        context.requireRunning();
         if (!begun) {
             begun = true;
             signal.run();

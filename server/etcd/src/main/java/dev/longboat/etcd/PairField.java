@@ -14,8 +14,11 @@ record PairField(int number, boolean keysOnly) {
 
     /// Returns a pair whose value is read now, so that damage is noticed before anything is sent.
     Reply.Part loaded(KeyValue pair) {
-        return new Reply.Nested(
-                number, Reply.of(keysOnly ? KeyValues.message(pair.version()) : KeyValues.message(pair)));
+        return new Reply.Nested(number, Reply.of(message(pair)));
+    }
+
+    dev.longboat.etcdproto.KeyValue message(KeyValue pair) {
+        return keysOnly ? KeyValues.message(pair.version()) : KeyValues.message(pair);
     }
 
     /// Returns a pair whose value is read while it is sent.

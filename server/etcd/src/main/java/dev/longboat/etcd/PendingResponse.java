@@ -11,6 +11,7 @@ import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The memory and the snapshots of one response that is being made. Its pairs are loaded if they
@@ -161,13 +162,8 @@ final class PendingResponse implements PacedSender.Source {
             if (laterBytes > 0 || overdrawnBytes > 0) {
                 waits = true;
                 responses.context().metrics().calls().countSent(reply);
-                responses
-                        .sender()
-                        .send(
-                                responder,
-                                reply,
-                                this,
-                                failure -> responder.fail(isApplied ? failure.applied() : failure));
+                Consumer<Failure> failed = why -> responder.fail(isApplied ? why.applied() : why);
+                responses.sender().send(responder, reply, this, failed);
             } else if (isApplied) {
                 responder.done(reply);
             } else {

@@ -33,12 +33,8 @@ public final class RaisedAlarms {
         if (alarms.raised().isEmpty()) {
             return;
         }
-        if (of(alarms).anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT)) {
-            throw EtcdError.CORRUPT.refusal();
-        }
-        if (needsSpace(request)) {
-            throw EtcdError.NO_SPACE.refusal();
-        }
+        EtcdError.CORRUPT.throwIf(of(alarms).anyMatch(alarm -> alarm.getAlarm() == AlarmType.CORRUPT));
+        EtcdError.NO_SPACE.throwIf(needsSpace(request));
     }
 
     private static boolean needsSpace(Object request) {

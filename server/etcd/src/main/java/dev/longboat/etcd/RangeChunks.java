@@ -4,26 +4,22 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
-import dev.longboat.api.KeyValue;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
 import dev.longboat.etcdproto.RangeResponse;
 import dev.longboat.etcdproto.RangeStreamResponse;
 import dev.longboat.grpc.method.ReplySource;
+import dev.longboat.grpc.method.Scan;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Makes the responses of a RangeStream, all from one snapshot. The first chunks are short, so that
 /// the client can begin soon. Confined to one thread at a time.
-final class RangeChunks implements ReplySource {
+final class RangeChunks extends Scan implements ReplySource {
     private static final int FIRST_PAIRS = 10;
 
     private final GuardedStore store;
     private final RangeQuery query;
     private final Headers headers;
-
-    private volatile @Nullable GuardedSnapshot snapshot;
-    private @Nullable KeyCursor cursor;
 
     /// The keys after those that have been sent.
     private KeyRange rest;
@@ -33,6 +29,7 @@ final class RangeChunks implements ReplySource {
     private boolean ended;
 
     RangeChunks(GuardedStore store, RangeQuery query, Headers headers) {
+        super(() -> query.snapshot(store), pinned -> query.cursor(pinned, query.keys()));
         this.store = store;
         this.query = query;
         this.headers = headers;
@@ -44,18 +41,11 @@ final class RangeChunks implements ReplySource {
         if (ended) {
             return Optional.empty();
         }
-        GuardedSnapshot pinned = snapshot;
-        if (pinned == null) {
-            pinned = query.snapshot(store);
-            snapshot = pinned;
+        GuardedSnapshot pinned = snapshot();
+        if (sent == 0) {
             currentRevision = query.isOfThePast() ? store.revision() : pinned.revision();
         }
-        if (cursor == null) {
-            cursor = query.cursor(pinned, rest);
-        }
-        return Optional.of(Reply.of(RangeStreamResponse.newBuilder()
-                .setRangeResponse(chunk(pinned, cursor))
-                .build()));
+        return Optional.of(Reply.of(RangeStreamResponse.newBuilder().setRangeResponse(chunk(pinned, cursor()))));
     }
 
     private RangeResponse.Builder chunk(GuardedSnapshot pinned, KeyCursor pairs) {
@@ -69,7 +59,7 @@ final class RangeChunks implements ReplySource {
             if (!pairs.next()) {
                 return last(chunk, 0);
             }
-            var message = message(pairs.current());
+            var message = query.field().message(pairs.current());
             rest = rest.after(pairs.current().key());
             bytes += message.getSerializedSize();
             chunk.addKvs(message);
@@ -78,40 +68,10 @@ final class RangeChunks implements ReplySource {
         return sent == limit ? last(chunk, pinned.count(rest)) : chunk;
     }
 
-    private dev.longboat.etcdproto.KeyValue message(KeyValue pair) {
-        return query.request().getKeysOnly() ? KeyValues.message(pair.version()) : KeyValues.message(pair);
-    }
-
     private RangeResponse.Builder last(RangeResponse.Builder chunk, long unsent) {
         ended = true;
         return chunk.setHeader(headers.at(currentRevision))
                 .setCount(sent + unsent)
                 .setMore(unsent > 0 && !query.request().getCountOnly());
-    }
-
-    @Override
-    public int heldBytes() {
-        return cursor == null ? 0 : cursor.bytesAhead();
-    }
-
-    @Override
-    public void release() {
-        if (cursor != null) {
-            cursor.dropAhead();
-        }
-    }
-
-    @Override
-    public boolean isInTheWay() {
-        GuardedSnapshot held = snapshot;
-        return held != null && held.isInTheWay();
-    }
-
-    @Override
-    public void close() {
-        try (GuardedSnapshot _ = snapshot;
-                KeyCursor _ = cursor) {
-            ended = true;
-        }
     }
 }

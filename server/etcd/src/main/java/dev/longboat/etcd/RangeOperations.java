@@ -10,7 +10,6 @@ import dev.longboat.api.internal.Lookup;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Reading;
-import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.SlowCalls;
@@ -72,10 +71,9 @@ final class RangeOperations {
         RangeResponse.Builder response =
                 RangeResponse.newBuilder().setHeader(headers.at(revision)).setCount(1);
         if (!query.request().getCountOnly() && query.admits(pair.version())) {
-            response.addKvs(
-                    query.request().getKeysOnly() ? KeyValues.message(pair.version()) : KeyValues.message(pair));
+            response.addKvs(query.field().message(pair));
         }
-        return Reply.of(response.build());
+        return Reply.of(response);
     }
 
     private void read(RangeQuery query, Responder responder) {
@@ -93,16 +91,12 @@ final class RangeOperations {
     ReplySource stream(RangeRequest request, GuardedStore store) {
         RangeQuery query = RangeQuery.of(request);
         if (!query.isSortedByKey() || query.order() != Order.ASCENDING) {
-            throw unimplemented("RangeStream does not support custom sort orders");
+            throw EtcdFailures.refusal(Status.Code.UNIMPLEMENTED, "RangeStream does not support custom sort orders");
         }
         if (query.isFiltered()) {
-            throw unimplemented("RangeStream does not support revision filters");
+            throw EtcdFailures.refusal(Status.Code.UNIMPLEMENTED, "RangeStream does not support revision filters");
         }
         statistics.ranges().increment();
         return new RangeChunks(store, query, headers);
-    }
-
-    private static RefusedException unimplemented(String text) {
-        return new RefusedException(EtcdFailures.verbatim(Status.Code.UNIMPLEMENTED, text));
     }
 }

@@ -31,9 +31,7 @@ record RangeQuery(RangeRequest request, KeyRange keys, PairField field) {
 
     /// Refuses a request that is not valid.
     static void check(RangeRequest request) {
-        if (request.getKey().isEmpty()) {
-            throw EtcdError.KEY_NOT_PROVIDED.refusal();
-        }
+        KeyRanges.require(request.getKey());
         if (request.getSortOrder() == SortOrder.UNRECOGNIZED || request.getSortTarget() == SortTarget.UNRECOGNIZED) {
             throw EtcdError.INVALID_SORT_OPTION.refusal();
         }
@@ -54,9 +52,7 @@ record RangeQuery(RangeRequest request, KeyRange keys, PairField field) {
 
     /// Opens the snapshot that is asked for. The store may still have it and yet call it compacted.
     GuardedSnapshot snapshot(GuardedStore store) {
-        if (isOfThePast() && request.getRevision() < store.compactedRevision()) {
-            throw EtcdError.COMPACTED.refusal();
-        }
+        EtcdError.COMPACTED.throwIf(isOfThePast() && request.getRevision() < store.compactedRevision());
         return store.snapshot(view());
     }
 

@@ -22,8 +22,7 @@ record RangeResult(List<Reply.Part> pairs, boolean more, long count) {
         List<Reply.Part> parts = new ArrayList<>(pairs.size() + 2);
         parts.add(header);
         parts.addAll(pairs);
-        parts.add(new Reply.Fields(
-                RangeResponse.newBuilder().setMore(more).setCount(count).build()));
+        parts.add(new Reply.Fields(RangeResponse.newBuilder().setMore(more).setCount(count)));
         return Reply.of(parts);
     }
 

@@ -83,22 +83,19 @@ record Responses(EtcdContext context, PacedSender sender, Semaphore overdraft, A
         AtomicBoolean isGivenUp = new AtomicBoolean();
         responder.whenGivenUp(() -> isGivenUp.set(true));
         waiting.incrementAndGet();
-        awaitOverdraft(isGivenUp, () -> {
-            if (isGivenUp.get()) {
-                responder.fail(Failure.of(ErrorReason.OVERLOADED, "the caller has given up"));
-            } else {
-                again.run();
-            }
-        });
+        awaitOverdraft(responder, isGivenUp, again);
     }
 
-    private void awaitOverdraft(AtomicBoolean isGivenUp, Runnable then) {
+    private void awaitOverdraft(Responder responder, AtomicBoolean isGivenUp, Runnable again) {
         Runnable look = () -> {
-            if (overdraft.availablePermits() > 0 || isGivenUp.get()) {
+            if (isGivenUp.get()) {
                 waiting.decrementAndGet();
-                then.run();
+                responder.fail(Failure.of(ErrorReason.OVERLOADED, "the caller has given up"));
+            } else if (overdraft.availablePermits() > 0) {
+                waiting.decrementAndGet();
+                again.run();
             } else {
-                awaitOverdraft(isGivenUp, then);
+                awaitOverdraft(responder, isGivenUp, again);
             }
         };
         var _ = context.resources().timer().schedule(look, RETRY_MILLIS, TimeUnit.MILLISECONDS);

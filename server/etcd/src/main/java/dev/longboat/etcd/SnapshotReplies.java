@@ -7,7 +7,6 @@ import dev.longboat.calls.Reply;
 import dev.longboat.disk.Clock;
 import dev.longboat.etcdproto.SnapshotResponse;
 import dev.longboat.grpc.method.ReplySource;
-import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -27,14 +26,10 @@ final class SnapshotReplies implements ReplySource {
             source = new ArchiveSource(store.image(), Clock.system());
         }
         ArchiveSource archive = source;
-        return archive.next().map(blob -> reply(blob, archive.bytesLeft()));
-    }
-
-    private static Reply reply(ByteBuffer blob, long bytesLeft) {
-        return Reply.of(SnapshotResponse.newBuilder()
-                .setRemainingBytes(bytesLeft)
-                .setBlob(UnsafeByteOperations.unsafeWrap(blob))
-                .build());
+        return archive.next()
+                .map(blob -> Reply.of(SnapshotResponse.newBuilder()
+                        .setRemainingBytes(archive.bytesLeft())
+                        .setBlob(UnsafeByteOperations.unsafeWrap(blob))));
     }
 
     @Override

@@ -1,7 +1,6 @@
 package dev.longboat.etcd;
 
 import dev.longboat.api.KeyValue;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Arrays;
@@ -78,9 +77,9 @@ final class SortedPairs {
 
     private void makeRoom(long more) {
         if (bytes + more > BYTES_MAX) {
-            throw new RefusedException(Failure.of(
+            throw new RefusedException(
                     ErrorReason.ANSWER_TOO_LARGE,
-                    "this sort needs more than " + BYTES_MAX + " bytes of memory: give a limit, or sort by key"));
+                    "this sort needs more than " + BYTES_MAX + " bytes of memory: give a limit, or sort by key");
         }
         while (bytes + more > bytesReserved) {
             response.hold(STEP_BYTES);

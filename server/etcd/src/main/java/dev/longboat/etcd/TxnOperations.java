@@ -194,9 +194,7 @@ final class TxnOperations {
     private static CompletableFuture<Commit> commit(Transaction transaction, Call call, PendingResponse response) {
         Responder responder = call.responder();
         return CompletableFuture.completedFuture(call.keeping(transaction))
-                .thenCompose(kept -> responder
-                        .store()
-                        .commitAsync(kept, responder.connectionBudget().caller()))
+                .thenCompose(kept -> responder.store().commitAsync(kept, responder.caller()))
                 .whenComplete((commit, thrown) -> {
                     if (thrown != null || !commit.succeeded()) {
                         response.close();

@@ -32,7 +32,7 @@ final class TxnOutcome {
     static final PairField PREVIOUS = new PairField(PutResponse.PREV_KV_FIELD_NUMBER, false);
     static final PairField DELETED = new PairField(DeleteRangeResponse.PREV_KVS_FIELD_NUMBER, false);
     private static final Reply.Part SUCCEEDED =
-            new Reply.Fields(TxnResponse.newBuilder().setSucceeded(true).build());
+            new Reply.Fields(TxnResponse.newBuilder().setSucceeded(true));
 
     private final PendingResponse response;
     private final long revision;
@@ -184,20 +184,20 @@ final class TxnOutcome {
         if (isChange(operation)) {
             reached = revision;
         }
+        Reply.Part header = innerHeader(operation.hasRequestTxn() ? 0 : reached);
         return switch (operation.getRequestCase()) {
             case REQUEST_RANGE ->
                 new Reply.Nested(
                         ResponseOp.RESPONSE_RANGE_FIELD_NUMBER,
-                        range(RangeQuery.of(operation.getRequestRange())).after(innerHeader(reached)));
+                        range(RangeQuery.of(operation.getRequestRange())).after(header));
             case REQUEST_PUT ->
-                new Reply.Nested(
-                        ResponseOp.RESPONSE_PUT_FIELD_NUMBER, put(operation.getRequestPut(), innerHeader(reached)));
+                new Reply.Nested(ResponseOp.RESPONSE_PUT_FIELD_NUMBER, put(operation.getRequestPut(), header));
             case REQUEST_DELETE_RANGE ->
                 new Reply.Nested(
                         ResponseOp.RESPONSE_DELETE_RANGE_FIELD_NUMBER,
-                        delete(operation.getRequestDeleteRange(), innerHeader(reached)));
+                        delete(operation.getRequestDeleteRange(), header));
             case REQUEST_TXN, REQUEST_NOT_SET ->
-                new Reply.Nested(ResponseOp.RESPONSE_TXN_FIELD_NUMBER, txn(operation.getRequestTxn(), innerHeader(0)));
+                new Reply.Nested(ResponseOp.RESPONSE_TXN_FIELD_NUMBER, txn(operation.getRequestTxn(), header));
         };
     }
 
@@ -216,7 +216,7 @@ final class TxnOutcome {
     private static Reply.Part innerHeader(long revision) {
         return new Reply.Nested(
                 TxnResponse.HEADER_FIELD_NUMBER,
-                Reply.of(ResponseHeader.newBuilder().setRevision(revision).build()));
+                Reply.of(ResponseHeader.newBuilder().setRevision(revision)));
     }
 
     private RangeResult range(RangeQuery query) {
@@ -266,8 +266,7 @@ final class TxnOutcome {
     static Reply deleted(Reply.Part header, long count, List<Reply.Part> previous) {
         List<Reply.Part> parts = new ArrayList<>(previous.size() + 2);
         parts.add(header);
-        parts.add(new Reply.Fields(
-                DeleteRangeResponse.newBuilder().setDeleted(count).build()));
+        parts.add(new Reply.Fields(DeleteRangeResponse.newBuilder().setDeleted(count)));
         parts.addAll(previous);
         return Reply.of(parts);
     }

@@ -175,9 +175,7 @@ final class TxnPlan {
     }
 
     private void read(RangeQuery query) {
-        if (query.request().getRevision() > now.revision()) {
-            throw EtcdError.FUTURE_REVISION.refusal();
-        }
+        EtcdError.FUTURE_REVISION.throwIf(query.request().getRevision() > now.revision());
         if (query.isOfThePast()) {
             ranges.add(RangeResult.read(response.keep(query.snapshot(store)), query, response));
         } else if (!writes) {

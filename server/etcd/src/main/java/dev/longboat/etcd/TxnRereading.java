@@ -86,7 +86,7 @@ final class TxnRereading {
 
     private static KeyRange keys(RequestOp step) {
         if (step.hasRequestPut()) {
-            return KeyRange.only(Keys.of(step.getRequestPut().getKey()));
+            return Keys.only(step.getRequestPut().getKey());
         }
         return step.hasRequestRange()
                 ? RangeQuery.of(step.getRequestRange()).keys()

@@ -1,6 +1,5 @@
 package dev.longboat.etcd;
 
-import dev.longboat.api.KeyRange;
 import dev.longboat.calls.Keys;
 import dev.longboat.etcdproto.Compare;
 import dev.longboat.etcdproto.PutRequest;
@@ -20,28 +19,20 @@ final class TxnRules {
     private TxnRules() {}
 
     static void check(PutRequest put) {
-        if (put.getKey().isEmpty()) {
-            throw EtcdError.KEY_NOT_PROVIDED.refusal();
-        }
-        if (put.getIgnoreValue() && !put.getValue().isEmpty()) {
-            throw EtcdError.VALUE_PROVIDED.refusal();
-        }
-        if (put.getIgnoreLease() && put.getLease() != 0) {
-            throw EtcdError.LEASE_PROVIDED.refusal();
-        }
+        KeyRanges.require(put.getKey());
+        EtcdError.VALUE_PROVIDED.throwIf(put.getIgnoreValue() && !put.getValue().isEmpty());
+        EtcdError.LEASE_PROVIDED.throwIf(put.getIgnoreLease() && put.getLease() != 0);
     }
 
     static void check(TxnRequest txn, int operationsMax) {
         checkEach(txn, operationsMax);
         checkDuplicates(txn.getSuccessList());
         checkDuplicates(txn.getFailureList());
-        if (count(
-                        txn,
-                        each -> !each.getRangeEnd().isEmpty(),
-                        each -> !each.getRequestRange().getRangeEnd().isEmpty())
-                > (long) RANGES_FACTOR * operationsMax) {
-            throw EtcdError.TOO_MANY_OPERATIONS.refusal();
-        }
+        int ranges = count(
+                txn,
+                each -> !each.getRangeEnd().isEmpty(),
+                each -> !each.getRequestRange().getRangeEnd().isEmpty());
+        EtcdError.TOO_MANY_OPERATIONS.throwIf(ranges > (long) RANGES_FACTOR * operationsMax);
     }
 
     /// Counts some of the compares and operations, in both branches and in all nested Txns.
@@ -62,14 +53,8 @@ final class TxnRules {
     /// A nested Txn may have as many operations as the longest list around it has left over.
     private static void checkEach(TxnRequest txn, int operationsMax) {
         int longest = Math.max(txn.getCompareCount(), Math.max(txn.getSuccessCount(), txn.getFailureCount()));
-        if (longest > operationsMax) {
-            throw EtcdError.TOO_MANY_OPERATIONS.refusal();
-        }
-        for (Compare compare : txn.getCompareList()) {
-            if (compare.getKey().isEmpty()) {
-                throw EtcdError.KEY_NOT_PROVIDED.refusal();
-            }
-        }
+        EtcdError.TOO_MANY_OPERATIONS.throwIf(longest > operationsMax);
+        txn.getCompareList().forEach(compare -> KeyRanges.require(compare.getKey()));
         txn.getSuccessList().forEach(operation -> checkEach(operation, operationsMax - longest));
         txn.getFailureList().forEach(operation -> checkEach(operation, operationsMax - longest));
     }
@@ -78,11 +63,8 @@ final class TxnRules {
         switch (operation.getRequestCase()) {
             case REQUEST_RANGE -> RangeQuery.check(operation.getRequestRange());
             case REQUEST_PUT -> check(operation.getRequestPut());
-            case REQUEST_DELETE_RANGE -> {
-                if (operation.getRequestDeleteRange().getKey().isEmpty()) {
-                    throw EtcdError.KEY_NOT_PROVIDED.refusal();
-                }
-            }
+            case REQUEST_DELETE_RANGE ->
+                KeyRanges.require(operation.getRequestDeleteRange().getKey());
             case REQUEST_TXN -> checkEach(operation.getRequestTxn(), operationsMax);
             case REQUEST_NOT_SET -> throw EtcdError.KEY_NOT_FOUND.refusal();
         }
@@ -123,7 +105,7 @@ final class TxnRules {
             }
             Writes writes = new Writes();
             if (operation.hasRequestPut()) {
-                writes.puts.add(KeyRange.only(Keys.of(operation.getRequestPut().getKey())));
+                writes.puts.add(Keys.only(operation.getRequestPut().getKey()));
             } else if (operation.hasRequestDeleteRange()) {
                 writes.deletes.add(TxnTranslation.keys(operation.getRequestDeleteRange()));
             }

@@ -1,9 +1,7 @@
 package dev.longboat.etcd;
 
 import dev.longboat.etcdproto.WatchGrpc;
-import dev.longboat.etcdproto.WatchRequest;
 import dev.longboat.grpc.method.DuplexMethod;
-import dev.longboat.grpc.method.ServiceAssembly;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 
@@ -11,11 +9,10 @@ import io.grpc.ServerServiceDefinition;
 record WatchService(EtcdContext context, LeaderPresence leader) implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
-        return new ServiceAssembly(WatchGrpc.getServiceDescriptor())
+        return context.service(WatchGrpc.getServiceDescriptor())
                 .method(
                         WatchGrpc.getWatchMethod(),
-                        context.requests(WatchRequest.parser()),
-                        new DuplexMethod<WatchRequest>(
+                        new DuplexMethod<>(
                                 context.resources(),
                                 (requests, headers) -> new WatchStream(
                                         context, requests, Credentials.ifAny(headers), leader.reasonToEnd(headers))))

@@ -3,6 +3,7 @@ package dev.longboat.etcd;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Right;
 import dev.longboat.access.UnauthenticatedException;
+import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.ProgressReports;
@@ -87,9 +88,7 @@ final class WatchStream implements DuplexSource {
 
     @Override
     public Optional<Reply> next() {
-        if (context.resources().draining().begun()) {
-            throw EtcdError.STOPPED.refusal();
-        }
+        context.requireRunning();
         checkRights();
         if (hasTicked.getAndSet(false)) {
             watchers.all().forEach(Watcher::tick);
@@ -119,8 +118,7 @@ final class WatchStream implements DuplexSource {
         try {
             now = requests.store();
         } catch (UnauthenticatedException _) {
-            throw new RefusedException(
-                    EtcdFailures.verbatim(Status.Code.UNAVAILABLE, EtcdError.INVALID_AUTH_TOKEN.text()));
+            throw EtcdFailures.refusal(Status.Code.UNAVAILABLE, EtcdError.INVALID_AUTH_TOKEN.text());
         }
         if (now != before
                 && !now.principal().rights().include(before.principal().rights())) {
@@ -219,10 +217,8 @@ final class WatchStream implements DuplexSource {
             checked = null;
         } else if (ticks == null && request.getCreateRequest().getProgressNotify()) {
             long everyMillis = context.options().progressInterval().toMillis();
-            ticks = context.resources()
-                    .statistics()
-                    .progressReports()
-                    .begin(context.resources().timer(), everyMillis, this::tick);
+            CallResources resources = context.resources();
+            ticks = resources.statistics().progressReports().begin(resources.timer(), everyMillis, this::tick);
         }
         return response;
     }
@@ -255,10 +251,8 @@ final class WatchStream implements DuplexSource {
     private Optional<WatchResponse> continueRound() {
         Watcher first = round.peek();
         if (first == null) {
-            WatchResponse progress = WatchResponse.newBuilder()
-                    .setHeader(context.headers().at(roundRevision))
-                    .setWatchId(Watchers.NO_ID)
-                    .build();
+            WatchResponse progress =
+                    Watchers.response(context, roundRevision, Watchers.NO_ID).build();
             roundRevision = 0;
             return Optional.of(progress);
         }

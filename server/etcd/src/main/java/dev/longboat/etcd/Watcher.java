@@ -288,9 +288,7 @@ final class Watcher implements AutoCloseable {
     }
 
     private WatchResponse.Builder response(long revision) {
-        return WatchResponse.newBuilder()
-                .setHeader(context.headers().at(revision))
-                .setWatchId(id);
+        return Watchers.response(context, revision, id);
     }
 
     /// Ends it before a revision that it cannot report. Being told "compacted" is what makes

@@ -8,17 +8,15 @@ import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.api.KeyRange;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.RefusedException;
+import dev.longboat.etcd.metrics.MethodMetrics;
 import dev.longboat.etcdproto.WatchCreateRequest;
 import dev.longboat.etcdproto.WatchResponse;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /// The watchers of one [WatchStream], by their ids. It admits new ones, and counts each in the
 /// budget of the connection. Confined to one thread at a time.
@@ -97,7 +95,7 @@ final class Watchers implements AutoCloseable {
         }
         add(watcher, store);
         nextId += request.getWatchId() == 0 ? 1 : 0;
-        return created(revision, id).build();
+        return response(context, revision, id).setCreated(true).build();
     }
 
     private void add(Watcher watcher, GuardedStore store) {
@@ -115,15 +113,16 @@ final class Watchers implements AutoCloseable {
         }
     }
 
-    private WatchResponse.Builder created(long revision, long id) {
+    /// Begins a response for the watcher with this id.
+    static WatchResponse.Builder response(EtcdContext context, long revision, long id) {
         return WatchResponse.newBuilder()
                 .setHeader(context.headers().at(revision))
-                .setWatchId(id)
-                .setCreated(true);
+                .setWatchId(id);
     }
 
     private WatchResponse refusal(long revision, String reason) {
-        return created(revision, NO_ID)
+        return response(context, revision, NO_ID)
+                .setCreated(true)
                 .setCanceled(true)
                 .setCancelReason(reason)
                 .build();
@@ -131,10 +130,7 @@ final class Watchers implements AutoCloseable {
 
     /// Returns an error as Go prints it. Clients compare the reason of a refusal with this text.
     private static String describe(EtcdError error) {
-        String code = Arrays.stream(error.status().getCode().name().split("_"))
-                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining());
-        return "rpc error: code = " + code + " desc = " + error.text();
+        return "rpc error: code = " + MethodMetrics.nameInGo(error.status().getCode()) + " desc = " + error.text();
     }
 
     /// Cancels the watchers whose keys the caller may not read any more.

@@ -7,6 +7,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.EventLoopGroup;
 import java.net.SocketAddress;
 import java.util.Map;
 import java.util.Optional;
@@ -115,10 +116,8 @@ public final class ConnectionGate extends ChannelInboundHandlerAdapter {
         GracefulClose gracefulClose = new GracefulClose();
         connection.pipeline().addLast(gracefulClose);
         var _ = connection.closeFuture().addListener(_ -> turnedAway.decrementAndGet());
-        var _ = listener.channel()
-                .eventLoop()
-                .parent()
-                .register(connection)
+        EventLoopGroup loops = listener.channel().eventLoop().parent();
+        var _ = loops.register(connection)
                 .addListener(_ -> gracefulClose.say(GracefulClose.goAway(GracefulClose.Reason.FULL, why), FAREWELL_MS));
     }
 

@@ -48,9 +48,6 @@ public final class ConnectionSlots {
 
     private void giveBack(Optional<String> machine) {
         open.decrementAndGet();
-        machine.ifPresent(from -> {
-            openOfOne.merge(from, -1, Integer::sum);
-            openOfOne.remove(from, 0);
-        });
+        machine.ifPresent(from -> openOfOne.computeIfPresent(from, (_, count) -> count == 1 ? null : count - 1));
     }
 }

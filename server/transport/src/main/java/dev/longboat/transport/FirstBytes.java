@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 
 /// Looks at the first bytes of a connection, and then leaves it to its [Guards]. A client that
@@ -58,13 +59,12 @@ public final class FirstBytes extends ChannelInboundHandlerAdapter {
             return;
         }
         came.release();
-        log.warn(
-                encrypted
-                        ? "a client at " + ctx.channel().remoteAddress() + " speaks without TLS, and "
-                                + ctx.channel().localAddress() + " needs it: configure the client to use TLS"
-                        : "a client at " + ctx.channel().remoteAddress() + " speaks TLS, and "
-                                + ctx.channel().localAddress() + " has none: configure the client to use plaintext, or"
-                                + " start the server with --secure");
+        SocketAddress port = ctx.channel().localAddress();
+        String problem = encrypted
+                ? "without TLS, and " + port + " needs it: configure the client to use TLS"
+                : "TLS, and " + port
+                        + " has none: configure the client to use plaintext, or start the server with --secure";
+        log.warn("a client at " + ctx.channel().remoteAddress() + " speaks " + problem);
         GracefulClose gracefulClose = new GracefulClose();
         ctx.pipeline().addFirst(gracefulClose);
         ctx.pipeline().remove(this);

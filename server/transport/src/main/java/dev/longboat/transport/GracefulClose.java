@@ -66,13 +66,10 @@ final class GracefulClose extends ChannelInboundHandlerAdapter {
             return;
         }
         var _ = ctx.writeAndFlush(words);
-        var _ = ctx.executor()
-                .schedule(
-                        () -> {
-                            var _ = ctx.close();
-                        },
-                        millis,
-                        TimeUnit.MILLISECONDS);
+        Runnable closing = () -> {
+            var _ = ctx.close();
+        };
+        var _ = ctx.executor().schedule(closing, millis, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -124,7 +124,7 @@ final class Http2Streams implements StreamControl {
             if (stream != null && flow.hasFlowControlled(stream)) {
                 handler.flush(context);
                 if (flow.hasFlowControlled(stream)) {
-                    handler.onError(context, false, Http2Exception.streamError(id, Http2Error.CANCEL, "not read"));
+                    fail(id, Http2Error.CANCEL, "not read");
                     handler.flush(context);
                     slowDown();
                 }
@@ -196,8 +196,7 @@ final class Http2Streams implements StreamControl {
             willLook = false;
             for (Http2Stream stream : open()) {
                 if (stream.isResetSent()) {
-                    handler.onError(
-                            context, false, Http2Exception.streamError(stream.id(), Http2Error.STREAM_CLOSED, "reset"));
+                    fail(stream.id(), Http2Error.STREAM_CLOSED, "reset");
                     stream.close();
                 }
             }
@@ -210,7 +209,7 @@ final class Http2Streams implements StreamControl {
         @Override
         public void onStreamHalfClosed(Http2Stream stream) {
             if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
-                reset(stream.id());
+                drop(stream.id());
             }
         }
     }
@@ -299,11 +298,6 @@ final class Http2Streams implements StreamControl {
     }
 
     @Override
-    public void drop(int stream) {
-        reset(stream);
-    }
-
-    @Override
     public void slowDown() {
         throttle.refused();
     }
@@ -322,8 +316,13 @@ final class Http2Streams implements StreamControl {
         }
     }
 
+    private void fail(int stream, Http2Error error, String why) {
+        handler.onError(context, false, Http2Exception.streamError(stream, error, why));
+    }
+
     /// Ends a stream. That is no error if its whole answer has gone ahead.
-    private void reset(int stream) {
+    @Override
+    public void drop(int stream) {
         context.executor().execute(() -> {
             Http2Stream open = handler.connection().stream(stream);
             if (open != null) {
@@ -373,10 +372,7 @@ final class Http2Streams implements StreamControl {
                 int waiting = bytesWaiting(stream);
                 if (left > 0 && waiting > 0) {
                     left -= waiting;
-                    handler.onError(
-                            context,
-                            false,
-                            Http2Exception.streamError(stream.id(), Http2Error.CANCEL, "too many requests wait"));
+                    fail(stream.id(), Http2Error.CANCEL, "too many requests wait");
                 }
             }
         });

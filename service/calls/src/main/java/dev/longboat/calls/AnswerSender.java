@@ -45,7 +45,7 @@ public final class AnswerSender {
     public void send(
             Responder responder, long bytes, Supplier<Reply> reply, Runnable sent, BooleanSupplier isInTheWay) {
         if (bytes > Math.min(bytesMax, COMMON_BYTES_MAX)) {
-            sendInTurn(responder, new Answer(bytes, reply, sent, isInTheWay), responder::fail);
+            sendInTurn(responder, new Answer(bytes, reply, sent, isInTheWay));
             return;
         }
         try {
@@ -57,19 +57,17 @@ public final class AnswerSender {
 
     /// Sends an answer when its turn comes, so that it needs no room in the budget of its
     /// connection. Never blocks.
-    ///
-    /// @param failed fails the request when the answer cannot be sent
-    private void sendInTurn(Responder responder, Answer answer, Consumer<Failure> failed) {
-        Consumer<Runnable> passing = left -> onAReader(responder, answer, () -> pass(responder, answer, left, failed));
+    private void sendInTurn(Responder responder, Answer answer) {
+        Consumer<Runnable> passing = left -> onAReader(responder, answer, () -> pass(responder, answer, left));
         boolean waits = false;
         try {
             if (answer.bytes() > bytesMax) {
-                failed.accept(tooLarge(answer.bytes(), bytesMax));
+                responder.fail(tooLarge(answer.bytes(), bytesMax));
             } else if (gate.enter(responder.connectionBudget(), answer.bytes(), passing)) {
                 waits = true;
-                responder.whenGivenUp(() -> withdraw(responder, answer, passing, failed), answer.isInTheWay());
+                responder.whenGivenUp(() -> withdraw(responder, answer, passing), answer.isInTheWay());
             } else {
-                failed.accept(gate.refusal());
+                responder.fail(gate.refusal());
             }
         } finally {
             if (!waits) {
@@ -80,12 +78,12 @@ public final class AnswerSender {
 
     /// Ends a wait, because the store needs room or the caller has left. Only in the first case
     /// does anybody hear the failure.
-    private void withdraw(Responder responder, Answer answer, Consumer<Runnable> passing, Consumer<Failure> failed) {
+    private void withdraw(Responder responder, Answer answer, Consumer<Runnable> passing) {
         if (gate.withdraw(passing)) {
             Failure why = Failure.of(
                     ErrorReason.OVERLOADED,
                     "the store needs the disk space of the files that this answer kept while it waited");
-            onAReader(responder, answer, () -> failed.accept(why));
+            onAReader(responder, answer, () -> responder.fail(why));
         }
     }
 
@@ -100,14 +98,14 @@ public final class AnswerSender {
         });
     }
 
-    private void pass(Responder responder, Answer answer, Runnable left, Consumer<Failure> failed) {
+    private void pass(Responder responder, Answer answer, Runnable left) {
         Reply made;
         try {
             made = answer.reply().get();
             DamagedReads.rehearse(resources.membership(), made);
         } catch (RuntimeException e) {
             left.run();
-            failed.accept(Failures.ofRead(e));
+            responder.fail(Failures.ofRead(e));
             return;
         }
         ConnectionBudget caller = responder.connectionBudget();
@@ -116,13 +114,7 @@ public final class AnswerSender {
 
     /// Returns the failure of a request whose answer would be too long.
     public static Failure tooLarge(long bytes, int bytesMax) {
-        return Failure.of(
-                ErrorReason.ANSWER_TOO_LARGE,
-                "the answer would have " + bytes + " bytes or more, at most " + bytesMax
-                        + " are allowed: ask for fewer results",
-                "bytes",
-                bytes,
-                "bytes_max",
-                bytesMax);
+        String found = "the answer would have " + bytes + " bytes or more";
+        return Failure.tooLong(ErrorReason.ANSWER_TOO_LARGE, found, bytes, bytesMax, ": ask for fewer results");
     }
 }

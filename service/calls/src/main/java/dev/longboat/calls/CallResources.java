@@ -45,19 +45,14 @@ public record CallResources(
     /// Tells how this node is. It is not ready while it admits nobody. Its conditions and the
     /// description of its damage are left out, because they need more rights. Never blocks.
     public NodeState node() {
-        NodeState here = membership.here();
-        NodeState whole = here.getConditionsCount() == 0
-                ? here
-                : here.toBuilder().clearConditions().build();
-        NodeState node = whole.getDamage().getDescription().isEmpty()
-                ? whole
-                : whole.toBuilder()
-                        .setDamage(whole.getDamage().toBuilder().clearDescription())
-                        .build();
-        return access.trouble()
-                .filter(_ -> node.getReady())
-                .map(why -> node.toBuilder().setReady(false).setTrouble(why).build())
-                .orElse(node);
+        NodeState.Builder node = membership.here().toBuilder().clearConditions();
+        if (node.hasDamage()) {
+            node.getDamageBuilder().clearDescription();
+        }
+        if (node.getReady()) {
+            access.trouble().ifPresent(why -> node.setReady(false).setTrouble(why));
+        }
+        return node.build();
     }
 
     /// How much all gRPC APIs have read and written in each of the last seconds.

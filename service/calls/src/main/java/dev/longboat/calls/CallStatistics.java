@@ -111,7 +111,6 @@ public final class CallStatistics {
         return deletes;
     }
 
-    /// The number of transactions.
     public LongAdder transactions() {
         return transactions;
     }
@@ -172,7 +171,7 @@ public final class CallStatistics {
     ///
     /// @param method its name in metrics and among the slow calls, from a small fixed set
     public CountedCall begin(String method) {
-        return new CountedCall(this, clock, method);
+        return new CountedCall(this, method);
     }
 
     /// Reports the time of each [CountedCall] from now on.

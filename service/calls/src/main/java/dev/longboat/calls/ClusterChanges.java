@@ -9,7 +9,6 @@ import dev.longboat.proto.v1.ClusterChanged;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.RotateCaRequest;
 import dev.longboat.proto.v1.RotateCaResponse;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -53,16 +52,13 @@ public final class ClusterChanges {
                                         "rotate-ca: " + (response.getDone() ? "all" : "some") + " nodes are at "
                                                 + request.getStage() + ", with the CA " + response.getFingerprint());
                             }
-                            List<CredentialReview.Change> changes = access.review()
-                                    .changes(
-                                            by,
-                                            response.hasBegunRevision() ? response.getBegunRevision() : Long.MAX_VALUE,
-                                            request.hasSinceMillis() ? request.getSinceMillis() : Long.MAX_VALUE);
-                            return response.toBuilder()
-                                    .addAllCredentials(changes.stream()
-                                            .map(ClusterChanges::encode)
-                                            .toList())
-                                    .build();
+                            long revision = response.hasBegunRevision() ? response.getBegunRevision() : Long.MAX_VALUE;
+                            long millis = request.hasSinceMillis() ? request.getSinceMillis() : Long.MAX_VALUE;
+                            RotateCaResponse.Builder whole = response.toBuilder();
+                            access.review()
+                                    .changes(by, revision, millis)
+                                    .forEach(it -> whole.addCredentials(encode(it)));
+                            return whole.build();
                         },
                         readers);
     }
@@ -84,9 +80,8 @@ public final class ClusterChanges {
             case REMOVE -> change.getRemove();
             case TRANSFER -> change.getTransfer();
             case CHANGE_NOT_SET ->
-                throw new RefusedException(Failure.of(
-                        ErrorReason.OPERATION_MISSING,
-                        "the request names no change: add, promote, remove or transfer"));
+                throw new RefusedException(
+                        ErrorReason.OPERATION_MISSING, "the request names no change: add, promote, remove or transfer");
         };
         return (change.getChangeCase().name().toLowerCase(Locale.ROOT) + " " + node).strip();
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Resolves conflicts between sites for a caller of any protocol. Immutable; holds no state.
 public final class ConflictResolution {
@@ -29,7 +30,7 @@ public final class ConflictResolution {
                 && (ordinal == 0 || rank.ordinal() == ordinal)
                 && stampMs.orElse(rank.stampMs()) == rank.stampMs();
         KeyVersion made = store.bringBack(key, fits)
-                .orElseThrow(() -> new RefusedException(Failure.of(ErrorReason.SITE_REFUSED, whyNone(store, key))));
+                .orElseThrow(() -> new RefusedException(ErrorReason.SITE_REFUSED, whyNone(store, key)));
         return BroughtBack.newBuilder()
                 .setRevision(made.revision())
                 .setOrdinal(made.ordinal())
@@ -42,14 +43,13 @@ public final class ConflictResolution {
             newest.add(conflict);
             return false;
         });
-        return newest.stream()
-                .findFirst()
-                .map(conflict -> "the key has no such version in a conflict; its newest conflict has the ordinal "
-                        + conflict.ordinal() + ", and versions of "
-                        + conflict.rivals().stream()
-                                .map(rival -> rival.rank().site())
-                                .distinct()
-                                .collect(Collectors.joining(" and ")))
-                .orElse("the key has no conflict");
+        if (newest.isEmpty()) {
+            return "the key has no conflict";
+        }
+        Conflict conflict = newest.getFirst();
+        Stream<String> sites =
+                conflict.rivals().stream().map(rival -> rival.rank().site());
+        return "the key has no such version in a conflict; its newest conflict has the ordinal " + conflict.ordinal()
+                + ", and versions of " + sites.distinct().collect(Collectors.joining(" and "));
     }
 }

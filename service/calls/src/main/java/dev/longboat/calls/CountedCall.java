@@ -1,14 +1,13 @@
 package dev.longboat.calls;
 
 import com.google.protobuf.ByteString;
-import dev.longboat.disk.Clock;
 import io.grpc.Status;
 
 /// A call that does not come by gRPC, and is counted like one that does: in the [Pulse], the
 /// [SlowCalls], the errors and the times of calls. Confined to one thread.
 public final class CountedCall {
     private final CallStatistics statistics;
-    private final Clock clock;
+
     private final String method;
     private final SlowCalls.Course course;
     private final long begunNanos;
@@ -19,12 +18,12 @@ public final class CountedCall {
         void took(String method, Status.Code status, long nanos);
     }
 
-    CountedCall(CallStatistics statistics, Clock clock, String method) {
+    CountedCall(CallStatistics statistics, String method) {
         this.statistics = statistics;
-        this.clock = clock;
+
         this.method = method;
         this.course = statistics.slowCalls().course();
-        this.begunNanos = clock.monotonicNanos();
+        this.begunNanos = statistics.clock().monotonicNanos();
         course.begin(1);
         course.taken();
     }
@@ -57,6 +56,6 @@ public final class CountedCall {
         if (course.end()) {
             course.list(method, user);
         }
-        statistics.times().took(method, status, clock.monotonicNanos() - begunNanos);
+        statistics.times().took(method, status, statistics.clock().monotonicNanos() - begunNanos);
     }
 }

@@ -1,14 +1,17 @@
 package dev.longboat.calls;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
+import io.grpc.protobuf.StatusProto;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /// An error as a caller sees it: a status, a reason from the interface and the numbers of the case.
@@ -56,6 +59,34 @@ public record Failure(ErrorReason reason, String message, Map<String, String> me
                 50);
     }
 
+    /// Returns the failure of something that has too many bytes.
+    ///
+    /// @param found says how many, such as `the key has 70000 bytes`
+    /// @param advice ends the message; may be empty
+    public static Failure tooLong(ErrorReason reason, String found, long bytes, long bytesMax, String advice) {
+        String message = found + ", at most " + bytesMax + " are allowed" + advice;
+        return of(reason, message, "bytes", bytes, "bytes_max", bytesMax);
+    }
+
+    /// Returns the failure with which a call was ended; empty if its status is not one of ours.
+    public static Optional<Failure> sent(Status status, Metadata trailers) {
+        com.google.rpc.Status sent = StatusProto.fromStatusAndTrailers(status, trailers);
+        return sent.getDetailsList().stream()
+                .filter(detail -> detail.is(ErrorInfo.class))
+                .map(Failure::unpack)
+                .map(info ->
+                        new Failure(ErrorReason.valueOf(info.getReason()), sent.getMessage(), info.getMetadataMap(), 0))
+                .findFirst();
+    }
+
+    private static ErrorInfo unpack(Any detail) {
+        try {
+            return detail.unpack(ErrorInfo.class);
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the details of a failure cannot be read", e);
+        }
+    }
+
     /// Returns this failure, marked as that of a write that certainly changed nothing.
     public Failure notApplied() {
         return with("applied", "no");
@@ -84,7 +115,7 @@ public record Failure(ErrorReason reason, String message, Map<String, String> me
         return "unknown".equals(metadata.get("applied"));
     }
 
-    private Failure with(String name, String value) {
+    Failure with(String name, String value) {
         Map<String, String> all = new LinkedHashMap<>(metadata);
         all.put(name, value);
         return new Failure(reason, message, all, retryAfterMs);

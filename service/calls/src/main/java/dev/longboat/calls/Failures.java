@@ -42,7 +42,8 @@ public final class Failures {
 
     /// Returns the failure of a read.
     public static Failure ofRead(Throwable thrown) {
-        Throwable cause = unwrapped(thrown);
+        Throwable cause =
+                thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         return switch (cause) {
             case RefusedException refused -> refused.failure();
             case StoreException failed -> ofStore(failed);
@@ -137,17 +138,10 @@ public final class Failures {
             case LOST -> "resumed";
             case AMBIGUOUS -> "revision_max";
         };
+        Failure failure = Failure.of(reason, message, "revision", revision.asked(), limit, revision.limit());
         return revision.prefix()
-                .map(prefix -> Failure.of(
-                        reason,
-                        message,
-                        "revision",
-                        revision.asked(),
-                        limit,
-                        revision.limit(),
-                        "prefix",
-                        new String(prefix.bytes(), UTF_8)))
-                .orElseGet(() -> Failure.of(reason, message, "revision", revision.asked(), limit, revision.limit()));
+                .map(prefix -> failure.with("prefix", new String(prefix.bytes(), UTF_8)))
+                .orElse(failure);
     }
 
     private static Failure ofExhausted(ResourceExhaustedException exhausted, String message) {
@@ -208,9 +202,5 @@ public final class Failures {
                     System.Logger.Level.WARNING, "{0}, refusal {1}: {2}", failure.reason(), count, failure.message());
         }
         return failure;
-    }
-
-    private static Throwable unwrapped(Throwable thrown) {
-        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
     }
 }

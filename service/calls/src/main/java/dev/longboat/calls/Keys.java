@@ -15,16 +15,12 @@ public final class Keys {
     /// @throws RefusedException when there are no bytes, or more than a key may have
     public static Key of(byte[] bytes) {
         if (bytes.length == 0) {
-            throw new RefusedException(Failure.of(ErrorReason.KEY_EMPTY, "the key is empty"));
+            throw new RefusedException(ErrorReason.KEY_EMPTY, "the key is empty");
         }
         if (bytes.length > Key.BYTES_MAX) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.KEY_TOO_LONG,
-                    "the key has " + bytes.length + " bytes, at most " + Key.BYTES_MAX + " are allowed",
-                    "bytes",
-                    bytes.length,
-                    "bytes_max",
-                    Key.BYTES_MAX));
+            String found = "the key has " + bytes.length + " bytes";
+            throw new RefusedException(
+                    Failure.tooLong(ErrorReason.KEY_TOO_LONG, found, bytes.length, Key.BYTES_MAX, ""));
         }
         return Key.of(bytes);
     }
@@ -33,9 +29,18 @@ public final class Keys {
         return of(bytes.toByteArray());
     }
 
+    public static KeyRange only(ByteString key) {
+        return KeyRange.only(of(key));
+    }
+
+    /// Returns a key as answers carry it.
+    public static ByteString bytes(Key key) {
+        return ByteString.copyFrom(key.bytes());
+    }
+
     /// Returns keys as answers carry them.
     public static List<ByteString> bytes(List<Key> keys) {
-        return keys.stream().map(key -> ByteString.copyFrom(key.bytes())).toList();
+        return keys.stream().map(Keys::bytes).toList();
     }
 
     public static KeyRange prefix(ByteString prefix) {

@@ -36,9 +36,9 @@ public interface Membership {
     ///
     /// @throws RefusedException when the server has no cluster
     default CompareReplicasResponse compareReplicas(long id) {
-        throw new RefusedException(Failure.of(
+        throw new RefusedException(
                 ErrorReason.CLUSTER_REFUSED,
-                "this is a single server, so there is no replica to compare; lbclient scrub checks its files"));
+                "this is a single server, so there is no replica to compare; lbclient scrub checks its files");
     }
 
     /// Takes a step in the replacement of the cluster's CA. The response lacks the credentials. The
@@ -46,9 +46,8 @@ public interface Membership {
     default CompletableFuture<RotateCaResponse> rotateCa(RotateCaRequest request) {
         return CompletableFuture.failedFuture(
                 new RefusedException(
-                        Failure.of(
-                                ErrorReason.CLUSTER_REFUSED,
-                                "this is a single server: for a new CA, stop it, move tls out of its data directory, and start it with --secure")));
+                        ErrorReason.CLUSTER_REFUSED,
+                        "this is a single server: for a new CA, stop it, move tls out of its data directory, and start it with --secure"));
     }
 
     /// Returns the traffic with each other node by its id, for the metrics of a server.

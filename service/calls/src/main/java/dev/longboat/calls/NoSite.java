@@ -29,6 +29,6 @@ public record NoSite(String name, String verdict) implements Sites {
     }
 
     private RefusedException refusal() {
-        return new RefusedException(Failure.of(ErrorReason.SITE_REFUSED, verdict));
+        return new RefusedException(ErrorReason.SITE_REFUSED, verdict);
     }
 }

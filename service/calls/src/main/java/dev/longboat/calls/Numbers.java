@@ -11,15 +11,14 @@ public final class Numbers {
     /// @throws RefusedException when it is negative
     public static long notNegative(String field, long value) {
         if (value < 0) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.NUMBER_OUT_OF_RANGE,
-                    field + " is " + value + ", it must not be negative",
-                    "field",
-                    field,
-                    "value",
-                    value));
+            throw outOfRange(field, value, field + " is " + value + ", it must not be negative");
         }
         return value;
+    }
+
+    /// Returns the refusal of the value of a field.
+    public static RefusedException outOfRange(String field, long value, String message) {
+        return new RefusedException(ErrorReason.NUMBER_OUT_OF_RANGE, message, "field", field, "value", value);
     }
 
     /// Returns how many things an answer may list.

@@ -101,6 +101,11 @@ public final class ReaderPool {
             budget.refused();
             throw new RefusedException(refusal());
         }
+        return furtherSteps(budget);
+    }
+
+    /// Returns what runs the further steps of work that was accepted before.
+    public Executor furtherSteps(ConnectionBudget budget) {
         return step -> execute(budget, step);
     }
 

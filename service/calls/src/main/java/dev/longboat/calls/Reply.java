@@ -6,6 +6,7 @@ import com.google.protobuf.WireFormat;
 import dev.longboat.api.Value;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
 
 /// An outgoing protobuf message, made of parts so that the bytes of a value are copied only once,
@@ -30,19 +31,21 @@ public final class Reply {
         this.bytes = sum;
     }
 
-    /// A reply of these parts.
     public static Reply of(Part... parts) {
         return new Reply(List.of(parts));
     }
 
-    /// A reply of these parts.
     public static Reply of(List<Part> parts) {
         return new Reply(List.copyOf(parts));
     }
 
-    /// A reply that is a generated message.
     public static Reply of(MessageLite message) {
         return new Reply(List.of(new Fields(message)));
+    }
+
+    /// A reply that is the message which a builder has now.
+    public static Reply of(MessageLite.Builder message) {
+        return of(message.build());
     }
 
     /// The length of the message on the wire.
@@ -60,7 +63,7 @@ public final class Reply {
         return parts.stream().allMatch(part -> switch (part) {
             case Fields _, Bytes _ -> true;
             case Nested nested -> nested.message().isInMemory();
-            case Read _, Later _, Generated _ -> false;
+            case Read _, Generated _ -> false;
         });
     }
 
@@ -82,12 +85,15 @@ public final class Reply {
         /// The length of the part on the wire.
         int bytes();
 
-        /// Writes the part.
         void writeTo(CodedOutputStream out) throws IOException;
     }
 
     /// The fields of a generated message.
     public record Fields(MessageLite message) implements Part {
+        public Fields(MessageLite.Builder message) {
+            this(message.build());
+        }
+
         @Override
         public int bytes() {
             return message.getSerializedSize();
@@ -100,28 +106,16 @@ public final class Reply {
     }
 
     /// A field of bytes, taken from an array that does not change any more.
-    public static final class Bytes implements Part {
-        private final int field;
-        private final byte[] array;
-        private final int offset;
-        private final int length;
-
-        /// Takes a part of the array.
-        public Bytes(int field, byte[] array, int offset, int length) {
-            this.field = field;
-            this.array = array;
-            this.offset = offset;
-            this.length = length;
-        }
-
+    @SuppressWarnings("ArrayRecordComponent") // is never compared
+    public record Bytes(int field, byte[] array, int offset, int length) implements Part {
         /// Takes the whole array.
         public Bytes(int field, byte[] array) {
             this(field, array, 0, array.length);
         }
 
-        /// The number of bytes in the field.
-        public int length() {
-            return length;
+        /// Takes what remains of a buffer on the heap.
+        public Bytes(int field, ByteBuffer rest) {
+            this(field, rest.array(), rest.arrayOffset() + rest.position(), rest.remaining());
         }
 
         @Override
@@ -155,23 +149,6 @@ public final class Reply {
 
     /// Parts that are made one by one while the message is written, because they are too many to
     /// be held. The reply must be sent from a thread that may wait for the disk.
-    ///
-    /// @param bytes the exact length of all of them
-    public record Later(int bytes, Writer writer) implements Part {
-        /// Makes the parts and writes them.
-        @FunctionalInterface
-        public interface Writer {
-            /// Writes all parts.
-            void writeTo(CodedOutputStream out) throws IOException;
-        }
-
-        @Override
-        public void writeTo(CodedOutputStream out) throws IOException {
-            writer.writeTo(out);
-        }
-    }
-
-    /// Like [Later], for a reply that may also be written as JSON, which needs to see each part.
     ///
     /// @param bytes the exact length of all of them
     public record Generated(int bytes, Source source) implements Part {

@@ -2,6 +2,7 @@ package dev.longboat.calls;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
+import dev.longboat.engine.internal.shared.Caller;
 import java.util.function.BooleanSupplier;
 
 /// Where the answer to one request goes, or the reason why it failed: once, from any thread. Until
@@ -45,6 +46,11 @@ public interface Responder {
     /// The budget of the caller's connection. An answer to a request whose work is done leaves out
     /// values that are longer than the room in this budget.
     ConnectionBudget connectionBudget();
+
+    /// The engine's [Caller] for the writes of the caller's connection.
+    default Caller caller() {
+        return connectionBudget().caller();
+    }
 
     /// The store as the caller may use it.
     GuardedStore store();

@@ -8,7 +8,6 @@ import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.NodeDamage;
 import dev.longboat.proto.v1.NodeState;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -30,7 +29,14 @@ public record SingleServer(
     @Override
     public NodeState here() {
         NodeState.Builder node = NodeState.newBuilder();
-        damage().ifPresent(node::setDamage);
+        int files = findings.get().size();
+        if (files > 0) {
+            String damaged = files == 1 ? "a damaged file" : files + " damaged files";
+            node.getDamageBuilder()
+                    .setState(NodeDamage.State.NO_SOUND_STORE)
+                    .setFailsCalls(true)
+                    .setDescription("has " + damaged + ", which lbclient scrub names");
+        }
         return node.setName(address)
                 .setClientAddress(address)
                 .setRole(NodeState.Role.ALONE)
@@ -41,19 +47,6 @@ public record SingleServer(
                 .setFreeBytes(-1)
                 .setServerVersion(serverVersion)
                 .build();
-    }
-
-    private Optional<NodeDamage> damage() {
-        List<ScrubFinding> found = findings.get();
-        return found.isEmpty()
-                ? Optional.empty()
-                : Optional.of(NodeDamage.newBuilder()
-                        .setState(NodeDamage.State.NO_SOUND_STORE)
-                        .setFailsCalls(true)
-                        .setDescription(
-                                "has " + (found.size() == 1 ? "a damaged file" : found.size() + " damaged files")
-                                        + ", which lbclient scrub names")
-                        .build());
     }
 
     @Override
@@ -72,8 +65,8 @@ public record SingleServer(
 
     @Override
     public CompletableFuture<ClusterChanged> change(ClusterChange change) {
-        return CompletableFuture.failedFuture(new RefusedException(Failure.of(
+        return CompletableFuture.failedFuture(new RefusedException(
                 ErrorReason.CLUSTER_REFUSED,
-                "this is a single server; the nodes of a cluster are started with --node and --cluster")));
+                "this is a single server; the nodes of a cluster are started with --node and --cluster"));
     }
 }

@@ -10,53 +10,35 @@ import java.util.function.LongConsumer;
 public interface StreamControl {
     /// Does nothing, for a transport without such control. What its callers do not read stays in
     /// memory until they disconnect.
-    StreamControl NONE = new StreamControl() {
-        @Override
-        public int beginning() {
-            return 0;
-        }
-
-        @Override
-        public void admit(int stream) {}
-
-        @Override
-        public void tellBytesLeft(int stream, LongConsumer told) {}
-
-        @Override
-        public void drop(int stream) {}
-
-        @Override
-        public void slowDown() {}
-
-        @Override
-        public void inTurn(Runnable work) {
-            work.run();
-        }
-    };
+    StreamControl NONE = new StreamControl() {};
 
     /// Returns the stream whose call is just beginning. Called on the connection's event loop.
-    int beginning();
+    default int beginning() {
+        return 0;
+    }
 
     /// Notes that the call of a stream was not refused, and will take its first request as soon as
     /// that arrives. Called on the connection's event loop.
-    void admit(int stream);
+    default void admit(int stream) {}
 
     /// Tells how many bytes have left, soon and on the connection's event loop. These are the bytes
     /// of the stream if its caller has to make room for more of it, or those of the whole
     /// connection if the stream only waits for its turn. If the stream has ended, nothing is told.
     /// Called on any thread.
-    void tellBytesLeft(int stream, LongConsumer told);
+    default void tellBytesLeft(int stream, LongConsumer told) {}
 
     /// Ends a stream and discards what waits in it. Called on any thread.
-    void drop(int stream);
+    default void drop(int stream) {}
 
     /// Notes that something was refused for lack of room, so that the connection is read more
     /// slowly. Called on any thread.
-    void slowDown();
+    default void slowDown() {}
 
     /// Runs work on the connection's event loop: at once, or after the other connections if this
     /// one has had its turn. Called on any thread.
-    void inTurn(Runnable work);
+    default void inTurn(Runnable work) {
+        work.run();
+    }
 
     /// Runs short work on the connection's event loop, after what that is doing now. Called on any
     /// thread.

@@ -2,7 +2,6 @@ package dev.longboat.calls;
 
 import dev.longboat.api.Commit;
 import dev.longboat.api.Transaction;
-import dev.longboat.engine.internal.shared.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -52,10 +51,10 @@ public final class Writing {
     /// Like [#commit(Responder, Supplier, Consumer)], but a failure goes to `failed`.
     public static void commit(
             Responder responder, Supplier<Transaction> transaction, Consumer<Commit> done, Consumer<Failure> failed) {
-        Caller caller = responder.connectionBudget().caller();
+
         start(
                 responder,
-                () -> responder.store().commitAsync(handed(responder, transaction.get()), caller),
+                () -> responder.store().commitAsync(handed(responder, transaction.get()), responder.caller()),
                 done,
                 failed);
     }

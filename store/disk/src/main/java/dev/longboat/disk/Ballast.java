@@ -43,9 +43,7 @@ public final class Ballast {
     /// Whether a ballast of this size exists. A ballast of another size or an unfinished one is
     /// deleted.
     public boolean isHeld() throws IOException {
-        if (disk.exists(BEING_MADE)) {
-            disk.delete(BEING_MADE);
-        }
+        deleteUnfinished();
         if (!disk.exists(NAME)) {
             return false;
         }
@@ -74,20 +72,20 @@ public final class Ballast {
             file.sync(SyncKind.FULL);
             disk.rename(BEING_MADE, NAME);
         } catch (IOException e) {
-            takeAway(e);
+            try {
+                deleteUnfinished();
+            } catch (IOException also) {
+                e.addSuppressed(also);
+            }
             throw e;
         }
         disk.syncDirectory("");
     }
 
     /// Deletes an unfinished ballast, so that it takes no space.
-    private void takeAway(IOException cause) {
-        try {
-            if (disk.exists(BEING_MADE)) {
-                disk.delete(BEING_MADE);
-            }
-        } catch (IOException e) {
-            cause.addSuppressed(e);
+    private void deleteUnfinished() throws IOException {
+        if (disk.exists(BEING_MADE)) {
+            disk.delete(BEING_MADE);
         }
     }
 

@@ -93,16 +93,12 @@ public final class DataDirectory implements Closeable {
         }
         DataDirectory opened = open(disk, Clock.system(), Randomness.system());
         Closeable spareHandles = disk.holdSpareHandles();
-        return new DataDirectory(
-                disk,
-                opened.identity,
-                () -> {
-                    try (Closeable _ = opened.lock;
-                            Closeable _ = spareHandles) {
-                        // The try statement closes both.
-                    }
-                },
-                opened.loss);
+        Closeable both = () -> {
+            try (Closeable _ = opened.lock) {
+                spareHandles.close();
+            }
+        };
+        return new DataDirectory(disk, opened.identity, both, opened.loss);
     }
 
     /// Opens the root of `disk`, and creates a new store's identity there if it is empty.

@@ -176,7 +176,7 @@ public final class FileErrors {
                 && (!Files.isDirectory(path) || Files.isExecutable(path));
     }
 
-    private static Path nearestVisible(Path path) {
+    static Path nearestVisible(Path path) {
         Path visible = path.toAbsolutePath();
         for (Path up = visible.getParent(); up != null && !Files.exists(visible); up = up.getParent()) {
             visible = up;

@@ -176,13 +176,11 @@ public final class LinuxDisk implements Disk {
     /// Makes a change unless the disk is lost. It may use the handles in reserve.
     private void change(String name, String action, Change change) throws IOException {
         ownership.requireOwned();
-        var _ = call(
-                name,
-                action,
-                path -> spareHandles.open(() -> {
-                    change.at(path);
-                    return path;
-                }));
+        Call<Path> made = path -> {
+            change.at(path);
+            return path;
+        };
+        var _ = call(name, action, path -> spareHandles.open(() -> made.at(path)));
     }
 
     @Override
@@ -414,12 +412,8 @@ public final class LinuxDisk implements Disk {
     /// Logs a warning if the root directory lies in memory, as `/tmp` does on many systems, or on
     /// Windows outside of NTFS. A sync may make nothing durable there.
     public void warnIfInMemory() {
-        Path existing = root();
-        while (!Files.exists(existing) && existing.getParent() != null) {
-            existing = existing.getParent();
-        }
         try {
-            String type = Files.getFileStore(existing).type();
+            String type = Files.getFileStore(FileErrors.nearestVisible(root())).type();
             platform.riskOf(type).ifPresent(risk -> LOGGER.log(System.Logger.Level.WARNING, this + " " + risk));
         } catch (IOException _) {
             // Some sandboxes hide their mounts.

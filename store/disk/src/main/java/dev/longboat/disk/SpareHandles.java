@@ -1,6 +1,7 @@
 package dev.longboat.disk;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.longboat.disk.internal.Platform;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -33,11 +34,6 @@ final class SpareHandles implements Closeable {
         this.directory = directory;
     }
 
-    /// A call that opens a file.
-    interface Opening<T> {
-        T open() throws IOException;
-    }
-
     /// Holds handles from now on.
     synchronized void hold() {
         wanted = true;
@@ -46,9 +42,9 @@ final class SpareHandles implements Closeable {
 
     /// Opens a file. If there are too many open files, gives up the reserved handles and tries
     /// again.
-    <T> T open(Opening<T> opening) throws IOException {
+    <T> T open(Platform.FileCall<T> opening) throws IOException {
         try {
-            T opened = opening.open();
+            T opened = opening.run();
             refill();
             return opened;
         } catch (IOException e) {
@@ -57,7 +53,7 @@ final class SpareHandles implements Closeable {
             }
         }
         try {
-            return opening.open();
+            return opening.run();
         } finally {
             refill();
         }

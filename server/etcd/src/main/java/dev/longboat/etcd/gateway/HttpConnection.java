@@ -3,7 +3,7 @@ package dev.longboat.etcd.gateway;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.StreamControl;
-import dev.longboat.grpc.method.GrpcSetup;
+import dev.longboat.grpc.method.CallMeter;
 import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.Status;
@@ -69,7 +69,7 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
                 .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, channel.remoteAddress())
                 .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, channel.localAddress())
                 .build();
-        this.origin = new GatewayCall.Origin(GrpcSetup.connected(ends, budget, this), budget, channel.eventLoop());
+        this.origin = new GatewayCall.Origin(CallMeter.connected(ends, budget, this), budget, channel.eventLoop());
     }
 
     /// Gives a connection its handlers. Called on its event loop.
@@ -232,14 +232,6 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> imple
             timeout.cancel(false);
         }
     }
-
-    @Override
-    public int beginning() {
-        return 0;
-    }
-
-    @Override
-    public void admit(int stream) {}
 
     @Override
     public long reservedBytes(int stream) {

@@ -46,7 +46,7 @@ final class JsonMessage {
                 write(nested, begin(field).getMessageType(), out);
             case Reply.Read read -> addValue(read);
             case Reply.Generated generated -> generated.source().forEach(this::add);
-            case Reply.Bytes _, Reply.Later _ -> throw new IllegalArgumentException("this part has no JSON: " + part);
+            case Reply.Bytes _ -> throw new IllegalArgumentException("this part has no JSON: " + part);
         }
     }
 

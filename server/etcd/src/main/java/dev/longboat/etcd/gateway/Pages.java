@@ -25,6 +25,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 
 /// Answers `/version`, `/health`, `/livez`, `/readyz` and `/metrics` as etcd does. Only the metrics
@@ -98,29 +99,27 @@ public record Pages(
     }
 
     private Page page(Asked asked) {
-        Optional<Supplier<Page>> page = Optional.<Supplier<Page>>ofNullable(
-                        switch (asked.path()) {
-                            case "/version" -> this::version;
-                            case "/health" -> () -> health(asked);
-                            case "/metrics" -> () -> metrics(asked);
-                            default -> null;
-                        })
-                .or(() -> checks(asked, "/livez", LIVE_CHECKS))
-                .or(() -> checks(asked, "/readyz", READY_CHECKS));
-        if (page.isEmpty()) {
+        List<String> checks = Stream.concat(
+                        checks(asked, "/livez", LIVE_CHECKS), checks(asked, "/readyz", READY_CHECKS))
+                .toList();
+        Supplier<Page> page = switch (asked.path()) {
+            case "/version" -> this::version;
+            case "/health" -> () -> health(asked);
+            case "/metrics" -> () -> metrics(asked);
+            default -> checks.isEmpty() ? null : () -> verdict(asked, checks);
+        };
+        if (page == null) {
             return Page.of(Status.NOT_FOUND.withDescription("Not Found"));
         }
         return asked.method().equals(HttpMethod.GET) || asked.method().equals(HttpMethod.HEAD)
-                ? page.get().get()
+                ? page.get()
                 : new Page(HttpResponseStatus.METHOD_NOT_ALLOWED, Response.TEXT, "Method Not Allowed\n");
     }
 
     private Page version() {
         EtcdVersion version = context.options().version();
-        return new Page(
-                HttpResponseStatus.OK,
-                Response.JSON,
-                "{\"etcdserver\":\"" + version.server() + "\",\"etcdcluster\":\"" + version.minor() + ".0\"}");
+        String json = "{\"etcdserver\":\"" + version.server() + "\",\"etcdcluster\":\"" + version.minor() + ".0\"}";
+        return new Page(HttpResponseStatus.OK, Response.JSON, json);
     }
 
     private Page health(Asked asked) {
@@ -148,12 +147,10 @@ public record Pages(
                 && !context.resources().draining().begun();
     }
 
-    /// Finds the page of all these checks, or that of one of them below it.
-    private Optional<Supplier<Page>> checks(Asked asked, String path, List<String> all) {
-        List<String> chosen = all.stream()
-                .filter(check -> asked.path().equals(path) || asked.path().equals(path + "/" + check))
-                .toList();
-        return chosen.isEmpty() ? Optional.empty() : Optional.of(() -> verdict(asked, chosen));
+    /// Returns all these checks if their page is asked for, or the one whose page below it is.
+    private static Stream<String> checks(Asked asked, String path, List<String> all) {
+        return all.stream()
+                .filter(check -> asked.path().equals(path) || asked.path().equals(path + "/" + check));
     }
 
     /// Returns the line of a check. A server that answers at all can read, because it ends when its
@@ -171,12 +168,11 @@ public record Pages(
         List<String> checks =
                 chosen.stream().filter(check -> !asked.has("exclude", check)).toList();
         String lines = checks.stream().map(this::line).collect(Collectors.joining());
-        return lines.contains("[-]")
-                ? new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, Response.TEXT, lines)
-                : new Page(
-                        HttpResponseStatus.OK,
-                        Response.TEXT,
-                        (asked.query().containsKey("verbose") ? lines : "") + "ok\n");
+        if (lines.contains("[-]")) {
+            return new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, Response.TEXT, lines);
+        }
+        String shown = asked.query().containsKey("verbose") ? lines : "";
+        return new Page(HttpResponseStatus.OK, Response.TEXT, shown + "ok\n");
     }
 
     private Page metrics(Asked asked) {

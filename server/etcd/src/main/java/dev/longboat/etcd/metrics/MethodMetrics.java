@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
 /// Counts and times the calls of one method, under the names of Go's gRPC. Safe for concurrent use.
-final class MethodMetrics {
+public final class MethodMetrics {
     /// These are shown from the start, because a rate misses the first value of a series.
     private static final Set<Code> ALWAYS_SHOWN = EnumSet.of(
             Code.OK,
@@ -84,7 +84,7 @@ final class MethodMetrics {
         }
     }
 
-    private static String nameInGo(Code code) {
+    public static String nameInGo(Code code) {
         return switch (code) {
             case OK -> "OK";
             case CANCELLED -> "Canceled";

@@ -1,6 +1,9 @@
 package dev.longboat.grpc.method;
 
-import com.google.protobuf.MessageLite;
+import static dev.longboat.grpc.method.UnaryMethod.Handler.reading;
+import static dev.longboat.grpc.method.UnaryMethod.Handler.writing;
+
+import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Principal;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Reply;
@@ -11,30 +14,16 @@ import java.util.function.BiFunction;
 /// on the reader pool. Immutable.
 public record AccessMethods(CallResources resources) {
     /// Returns a method that changes nothing.
-    ///
-    /// @param <Q> the request
-    public <Q> UnaryMethod<Q> read(BiFunction<Principal, Q, MessageLite> answer) {
-        return UnaryMethod.forAnybody(
-                resources,
-                (request, responder) -> resources
-                        .readers()
-                        .read(
-                                responder,
-                                () -> responder.answer(
-                                        Reply.of(answer.apply(responder.store().principal(), request)))));
+    public <Q> UnaryMethod<Q> read(BiFunction<Principal, Q, Reply> answer) {
+        return UnaryMethod.forAnybody(resources, reading(resources.readers(), byPrincipal(answer)));
     }
 
     /// Returns a method that may change something.
-    ///
-    /// @param <Q> the request
-    public <Q> UnaryMethod<Q> change(BiFunction<Principal, Q, MessageLite> answer) {
-        return UnaryMethod.forAnybody(
-                resources,
-                (request, responder) -> resources
-                        .readers()
-                        .write(
-                                responder,
-                                () -> responder.done(
-                                        Reply.of(answer.apply(responder.store().principal(), request)))));
+    public <Q> UnaryMethod<Q> change(BiFunction<Principal, Q, Reply> answer) {
+        return UnaryMethod.forAnybody(resources, writing(resources.readers(), byPrincipal(answer)));
+    }
+
+    private static <Q> BiFunction<Q, GuardedStore, Reply> byPrincipal(BiFunction<Principal, Q, Reply> answer) {
+        return (request, store) -> answer.apply(store.principal(), request);
     }
 }

@@ -86,8 +86,6 @@ public final class Admission {
     }
 
     /// Begins a streaming call whose caller is received by `access`.
-    ///
-    /// @param <Q> the request
     public static <Q> ServerCall.Listener<Q> begin(
             CallResources resources,
             Authenticator access,
@@ -102,8 +100,6 @@ public final class Admission {
     }
 
     /// Ends a call before it has begun. None of its messages is read.
-    ///
-    /// @param <Q> the request
     static <Q> ServerCall.Listener<Q> refuse(CallResources resources, ServerCall<Q, ?> call, RuntimeException why) {
         Failure failure = Failures.ofWrite(why);
         resources.statistics().errors().increment();
@@ -157,15 +153,15 @@ public final class Admission {
 
     /// Like [#renewWhole()], for an answer that began with this store.
     Optional<Failure> renewWhole(GuardedStore before) {
-        return renew().or(() -> lost(before, store));
-    }
-
-    private static Optional<Failure> lost(GuardedStore before, GuardedStore now) {
-        return now == before
-                        || now.principal().rights().include(before.principal().rights())
-                ? Optional.empty()
-                : Optional.of(Failure.of(
-                        ErrorReason.PERMISSION_DENIED,
-                        "rights of the caller were taken away during the call; repeat it with those that remain"));
+        Optional<Failure> refusal = renew();
+        GuardedStore now = store;
+        if (refusal.isPresent()
+                || now == before
+                || now.principal().rights().include(before.principal().rights())) {
+            return refusal;
+        }
+        return Optional.of(Failure.of(
+                ErrorReason.PERMISSION_DENIED,
+                "rights of the caller were taken away during the call; repeat it with those that remain"));
     }
 }

@@ -2,7 +2,6 @@ package dev.longboat.grpc.method;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.calls.ActiveCall;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failure;
@@ -80,11 +79,8 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
     /// has room. So no more requests are read from a caller that does not read its answers. The
     /// listener's methods run on the call's event loop, and batches end on any thread. Guarded by
     /// itself.
-    private final class BatchedCall extends ServerCall.Listener<Received<Q>> implements ActiveCall {
-        private final ServerCall<Received<Q>, Reply> call;
+    private final class BatchedCall extends PumpedCall<Q> {
         private final Admission admission;
-        private final ConnectionBudget budget;
-        private final ReplyPump pump;
         private final Runnable whenDraining = this::advance;
 
         @GuardedBy("this")
@@ -137,10 +133,8 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
         private @Nullable Failure failure;
 
         BatchedCall(ServerCall<Received<Q>, Reply> call, Admission admission) {
-            this.call = call;
+            super(call, resources);
             this.admission = admission;
-            this.budget = CallMeter.connectionBudget(call);
-            this.pump = new ReplyPump(call, resources, this::batchDone, this::batchFailed);
         }
 
         @Override
@@ -183,16 +177,6 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
         }
 
         @Override
-        public void onReady() {
-            pump.signal();
-        }
-
-        @Override
-        public void onCancel() {
-            onComplete();
-        }
-
-        @Override
         public void onComplete() {
             synchronized (this) {
                 end();
@@ -204,6 +188,11 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
         private void end() {
             ended = true;
             resources.draining().remove(whenDraining);
+            dropGathered();
+        }
+
+        @GuardedBy("this")
+        private void dropGathered() {
             budget.give(gatheredBytes);
             gatheredBytes = 0;
             gathered = new ArrayList<>();
@@ -227,7 +216,7 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
                     busy = true;
                     quiet = false;
                 } else if (!busy && gathered.isEmpty() && resources.draining().begun() && !halfClosed) {
-                    failWith(Failure.of(ErrorReason.SERVER_STOPPING, "the server is stopping"));
+                    fail(Failure.of(ErrorReason.SERVER_STOPPING, "the server is stopping"));
                 }
                 if (!busy && (failure != null || (halfClosed && gathered.isEmpty()))) {
                     close = true;
@@ -296,32 +285,34 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
             try {
                 var _ = batches.begin(batch, store, budget).whenComplete((source, thrown) -> {
                     if (thrown != null) {
-                        batchFailed(Failures.ofWrite(thrown));
+                        sourceFailed(Failures.ofWrite(thrown));
                     } else {
                         if (source.reportsDoneWork()) {
                             begun.told(SlowCalls.Outcome.WRITTEN);
                         } else {
                             begun.taken();
                         }
-                        pump.start(source).ifPresent(this::batchFailed);
+                        pump.start(source).ifPresent(this::sourceFailed);
                     }
                 });
             } catch (RuntimeException e) {
-                batchFailed(Failures.ofWrite(e));
+                sourceFailed(Failures.ofWrite(e));
             }
         }
 
         /// Ends the call with the failure of a batch, even if it has another reason to end: only
         /// this one says whether the batch may have been applied.
-        private void batchFailed(Failure why) {
+        @Override
+        void sourceFailed(Failure why) {
             synchronized (this) {
                 failure = null;
-                failWith(why);
+                fail(why);
             }
-            batchDone();
+            sourceSent();
         }
 
-        private void batchDone() {
+        @Override
+        void sourceSent() {
             SlowCalls.Course ended;
             boolean failed;
             synchronized (this) {
@@ -334,20 +325,12 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
                 failed = failure != null;
             }
             if (ended != null) {
-                measured(ended, failed);
+                ended.told(failed ? SlowCalls.Outcome.FAILED : SlowCalls.Outcome.READ);
+                if (ended.end()) {
+                    ended.list("batch", admission.store().principal().name());
+                }
             }
             advance();
-        }
-
-        private void measured(SlowCalls.Course ended, boolean failed) {
-            ended.told(failed ? SlowCalls.Outcome.FAILED : SlowCalls.Outcome.READ);
-            if (ended.end()) {
-                ended.list("batch", admission.store().principal().name());
-            }
-        }
-
-        private synchronized void fail(Failure why) {
-            failWith(why);
         }
 
         /// Returns a position that only the caller can change if gathered requests wait for more,
@@ -370,11 +353,6 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
         }
 
         @Override
-        public boolean isInTheWay() {
-            return pump.isInTheWay();
-        }
-
-        @Override
         public void giveWay(Failure why) {
             pump.cutOff(why);
         }
@@ -387,10 +365,8 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
             synchronized (this) {
                 answering = busy && pump.position() != AT_REST;
                 if (!answering) {
-                    budget.give(gatheredBytes);
-                    gatheredBytes = 0;
-                    gathered = new ArrayList<>();
-                    failWith(busy ? why : why.notApplied());
+                    dropGathered();
+                    fail(busy ? why : why.notApplied());
                 }
             }
             if (answering) {
@@ -400,8 +376,7 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
             }
         }
 
-        @GuardedBy("this")
-        private void failWith(Failure why) {
+        private synchronized void fail(Failure why) {
             asked = false;
             failure = failure == null ? why : failure;
         }
@@ -414,15 +389,8 @@ public final class BatchedMethod<Q> implements ServerCallHandler<Received<Q>, Re
             }
             if (why == null) {
                 call.close(Status.OK, new Metadata());
-                return;
-            }
-            resources.statistics().errors().increment();
-            Optional<Reply> instead = failures.inPlaceOf(why);
-            instead.ifPresent(pump::send);
-            if (instead.isPresent()) {
-                call.close(Status.OK, new Metadata());
             } else {
-                call.close(why.status(), why.trailers());
+                refuse(why, failures);
             }
         }
     }

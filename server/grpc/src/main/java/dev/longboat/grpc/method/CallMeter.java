@@ -62,8 +62,6 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
 
     private static final Attributes.Key<Connection> CONNECTION = Attributes.Key.create("dev.longboat.connection");
 
-    private @Nullable ConnectionBudget connectionBudget;
-
     /// The call, from when one of our handlers has taken it until it ends. The connection's budget
     /// lists its meter for longer, and must not keep its messages in memory.
     private volatile @Nullable ActiveCall call;
@@ -287,7 +285,6 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
         Connection from = transport.get(CONNECTION);
         if (from != null) {
             connection = from;
-            connectionBudget = from.connectionBudget;
             stream = from.streams.beginning();
             from.beginning = this;
             from.connectionBudget.begin(this);
@@ -297,7 +294,7 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
     @Override
     public void inboundWireSize(long bytes) {
         arriving += bytes;
-        ConnectionBudget from = connectionBudget;
+        ConnectionBudget from = connection == null ? null : connection.connectionBudget;
         if (from == null || arriving <= Math.max(BYTES_UNCOUNTED, counted) || over) {
             return;
         }
@@ -333,7 +330,7 @@ public final class CallMeter extends ServerStreamTracer implements ActiveCall {
 
     private void settle() {
         arriving = 0;
-        ConnectionBudget from = connectionBudget;
+        ConnectionBudget from = connection == null ? null : connection.connectionBudget;
         if (from != null && counted > 0) {
             from.give(counted);
             counted = 0;

@@ -1,9 +1,7 @@
 package dev.longboat.grpc.method;
 
-import com.google.protobuf.Any;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.rpc.ErrorInfo;
 import dev.longboat.calls.DamagedReads;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Membership;
 import io.grpc.ForwardingServerCall;
 import io.grpc.Metadata;
@@ -32,31 +30,17 @@ public record DamageFailover(Membership membership) implements ServerInterceptor
     /// Clients reject details whose code is not that of the status.
     private void end(ServerCall<?, ?> call, Status status, Metadata trailers) {
         Status told = DamagedReads.status(membership, status);
-        if (told.getCode() == status.getCode()) {
+        // Nothing must invite the caller to repeat a write that is done.
+        if (told.getCode() == status.getCode()
+                || Failure.sent(status, trailers).filter(Failure::isApplied).isPresent()) {
             call.close(status, trailers);
             return;
         }
         com.google.rpc.Status details = StatusProto.fromStatusAndTrailers(status, trailers);
-        if (details.getDetailsList().stream().anyMatch(DamageFailover::saysApplied)) {
-            call.close(status, trailers); // Nothing must invite the caller to repeat it.
-        } else {
-            com.google.rpc.Status changed =
-                    details.toBuilder().setCode(told.getCode().value()).build();
-            call.close(
-                    told,
-                    Objects.requireNonNull(
-                            StatusProto.toStatusException(changed).getTrailers()));
-        }
-    }
-
-    private static boolean saysApplied(Any detail) {
-        try {
-            return detail.is(ErrorInfo.class)
-                    && detail.unpack(ErrorInfo.class)
-                            .getMetadataOrDefault("applied", "")
-                            .equals("yes");
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the details of a failure cannot be read", e);
-        }
+        com.google.rpc.Status changed =
+                details.toBuilder().setCode(told.getCode().value()).build();
+        call.close(
+                told,
+                Objects.requireNonNull(StatusProto.toStatusException(changed).getTrailers()));
     }
 }

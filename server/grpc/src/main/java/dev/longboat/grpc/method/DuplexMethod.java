@@ -3,7 +3,6 @@ package dev.longboat.grpc.method;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.access.Authorization;
 import dev.longboat.access.GuardedStore;
-import dev.longboat.calls.ActiveCall;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failure;
@@ -46,13 +45,9 @@ public record DuplexMethod<Q>(CallResources resources, BiFunction<Requests<Q>, M
         }
     }
 
-    /// One call. The listener's methods run on its event loop, and the pump runs on the reader
-    /// pool. Safe for concurrent use.
-    private final class DuplexCall extends ServerCall.Listener<Received<Q>> implements ActiveCall, Requests<Q> {
-        private final ServerCall<Received<Q>, Reply> call;
+    /// One call. Safe for concurrent use.
+    private final class DuplexCall extends PumpedCall<Q> implements Requests<Q> {
         private final @Nullable Authorization shown;
-        private final ConnectionBudget budget;
-        private final ReplyPump pump;
         private final Runnable whenDraining = this::signal;
         private volatile @Nullable DuplexSource source;
 
@@ -72,17 +67,15 @@ public record DuplexMethod<Q>(CallResources resources, BiFunction<Requests<Q>, M
         private boolean ended;
 
         DuplexCall(ServerCall<Received<Q>, Reply> call, @Nullable Authorization shown) {
-            this.call = call;
+            super(call, resources);
             this.shown = shown;
-            this.budget = CallMeter.connectionBudget(call);
-            this.pump = new ReplyPump(call, resources, this::finish, this::fail);
         }
 
         void start(DuplexSource opened) {
             source = opened;
             resources.draining().add(whenDraining);
             call.request(1);
-            pump.start(opened).ifPresent(this::fail);
+            pump.start(opened).ifPresent(this::sourceFailed);
         }
 
         @Override
@@ -170,16 +163,6 @@ public record DuplexMethod<Q>(CallResources resources, BiFunction<Requests<Q>, M
         }
 
         @Override
-        public void onReady() {
-            signal();
-        }
-
-        @Override
-        public void onCancel() {
-            onComplete();
-        }
-
-        @Override
         public void onComplete() {
             synchronized (this) {
                 ended = true;
@@ -202,11 +185,6 @@ public record DuplexMethod<Q>(CallResources resources, BiFunction<Requests<Q>, M
         }
 
         @Override
-        public boolean isInTheWay() {
-            return pump.isInTheWay();
-        }
-
-        @Override
         public void cutOff(Failure why) {
             pump.cutOff(why);
         }
@@ -215,17 +193,18 @@ public record DuplexMethod<Q>(CallResources resources, BiFunction<Requests<Q>, M
             return ended;
         }
 
-        private void finish() {
+        @Override
+        void sourceSent() {
             closed = true;
             if (!isEnded()) {
                 call.close(Status.OK, new Metadata());
             }
         }
 
-        private void fail(Failure failure) {
+        @Override
+        void sourceFailed(Failure why) {
             closed = true;
-            resources.statistics().errors().increment();
-            call.close(failure.status(), failure.trailers());
+            refuse(why, FailureReply.NONE);
         }
     }
 }

@@ -73,11 +73,8 @@ public final class ForeignCalls {
 
     private <Q, A> ServerMethodDefinition<Received<Q>, A> around(ServerMethodDefinition<Q, A> method) {
         MethodDescriptor<Q, A> generated = method.getMethodDescriptor();
-        Class<Q> type = ((MethodDescriptor.PrototypeMarshaller<Q>) generated.getRequestMarshaller()).getMessageClass();
-        ReceivedMarshaller<Q> requests = new ReceivedMarshaller<>(
-                ReceivedMarshaller.Decoder.of(
-                        ReceivedMarshaller.prototype(generated).getParserForType(), type::cast),
-                REQUEST_BYTES_MAX);
+        ReceivedMarshaller<Q> requests =
+                new ReceivedMarshaller<>(ReceivedMarshaller.Decoder.of(generated), REQUEST_BYTES_MAX);
         return ServerMethodDefinition.create(
                 generated.toBuilder(requests, generated.getResponseMarshaller())
                         .setType(ServiceAssembly.registeredType(generated))

@@ -2,7 +2,6 @@ package dev.longboat.grpc.method;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import io.grpc.Metadata;
@@ -36,10 +35,10 @@ final class FreshnessHeader {
         }
         Matcher bound = BOUND.matcher(text);
         if (!bound.matches()) {
-            throw new RefusedException(Failure.of(
+            throw new RefusedException(
                     ErrorReason.MESSAGE_MALFORMED,
                     "the metadata " + KEY.name()
-                            + " is newest, age-ms=N or revision=N, with 1 to 18 digits for N, not '" + text + "'"));
+                            + " is newest, age-ms=N or revision=N, with 1 to 18 digits for N, not '" + text + "'");
         }
         long number = Long.parseLong(bound.group(2));
         return text.startsWith("age") ? new Freshness.Within(Duration.ofMillis(number)) : new Freshness.AtLeast(number);

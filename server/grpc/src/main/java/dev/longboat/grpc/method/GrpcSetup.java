@@ -2,7 +2,6 @@ package dev.longboat.grpc.method;
 
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.StreamControl;
 import io.grpc.Attributes;
 import io.grpc.ServerBuilder;
@@ -30,15 +29,9 @@ public final class GrpcSetup {
         return server;
     }
 
-    /// Prepares a connection whose calls reach our services without a gRPC server.
-    ///
-    /// @return the attributes that its calls must have
-    public static Attributes connected(Attributes transport, ConnectionBudget budget, StreamControl streams) {
-        return CallMeter.connected(transport, budget, streams);
-    }
-
-    /// Has a call of such a connection counted and watched like any other. To be called on the
-    /// connection's event loop, immediately before the handler starts the call.
+    /// Has a call counted and watched that reaches our services without a gRPC server. It must have
+    /// the attributes of [CallMeter#connected]. To be called on the connection's event loop,
+    /// immediately before the handler starts the call.
     ///
     /// @return what must run there when the call has ended
     public static Runnable begin(ServerCall<?, ?> call) {

@@ -39,7 +39,6 @@ public record LoginMethod<Q>(CallResources resources, Handler<Q> handler)
         MessageLite login(Q request, Origin from, Optional<Authorization> before);
     }
 
-    /// An attempt to log in.
     private record Attempt<Q>(Q request, Origin from, Optional<Authorization> before, Responder responder) {}
 
     @Override

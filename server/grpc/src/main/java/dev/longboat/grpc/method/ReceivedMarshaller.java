@@ -18,7 +18,6 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Objects;
-import java.util.function.Function;
 
 /// Reads requests. Long byte fields are copied directly from the transport's buffers into their own
 /// arrays. Immutable.
@@ -80,10 +79,12 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
             return in -> discarding.parseFrom(in, ExtensionRegistryLite.getEmptyRegistry());
         }
 
-        /// Returns a decoder that reads a generated message and translates it.
-        static <M extends Message, T> Decoder<T> of(Parser<M> parser, Function<M, T> translation) {
-            Decoder<M> message = of(parser);
-            return in -> translation.apply(message.decode(in));
+        /// Returns a decoder of the requests of a generated method.
+        static <Q> Decoder<Q> of(MethodDescriptor<Q, ?> generated) {
+            Class<Q> type =
+                    ((MethodDescriptor.PrototypeMarshaller<Q>) generated.getRequestMarshaller()).getMessageClass();
+            Decoder<? extends Message> message = of(prototype(generated).getParserForType());
+            return in -> type.cast(message.decode(in));
         }
     }
 
@@ -128,14 +129,8 @@ public final class ReceivedMarshaller<T> implements MethodDescriptor.Marshaller<
     }
 
     static Failure tooLong(long bytes, int bytesMax) {
-        return Failure.of(
-                ErrorReason.VALUE_TOO_LARGE,
-                "the message has " + bytes + " bytes, at most " + bytesMax
-                        + " are allowed; longer values go by a stream",
-                "bytes",
-                bytes,
-                "bytes_max",
-                bytesMax);
+        String found = "the message has " + bytes + " bytes";
+        return Failure.tooLong(ErrorReason.VALUE_TOO_LARGE, found, bytes, bytesMax, "; longer values go by a stream");
     }
 
     /// The longest message that is read.

@@ -9,13 +9,11 @@ import dev.longboat.calls.Limits;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import io.grpc.Metadata;
-import io.grpc.ServerCall;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Sends the messages of a source as fast as the caller takes them and not faster (G3). When they
@@ -42,13 +40,11 @@ final class ReplyPump {
     /// How long a source that found no room waits before it tries again.
     private static final int RETRY_MILLIS = 500;
 
-    private final ServerCall<?, Reply> call;
+    private final PumpedCall<?> owner;
     private final CallResources resources;
     private final ConnectionBudget budget;
     private final Outbox outbox;
     private final Grace grace;
-    private final Runnable whenEmpty;
-    private final Consumer<Failure> whenFailed;
     private final AtomicInteger signals = new AtomicInteger();
     private final AtomicBoolean willRetry = new AtomicBoolean();
 
@@ -80,17 +76,12 @@ final class ReplyPump {
     /// Whether the next turn waits among the lengthy work.
     private volatile boolean isLengthy;
 
-    /// @param whenEmpty runs when a source has been sent and closed, even if the call has ended;
-    ///     another source may be started then
-    /// @param whenFailed runs instead if a source failed
-    ReplyPump(ServerCall<?, Reply> call, CallResources resources, Runnable whenEmpty, Consumer<Failure> whenFailed) {
-        this.call = call;
+    ReplyPump(PumpedCall<?> owner, CallResources resources) {
+        this.owner = owner;
         this.resources = resources;
-        this.budget = CallMeter.connectionBudget(call);
-        this.outbox = new Outbox(call, budget, Limits.STREAM_QUEUED_BYTES);
+        this.budget = owner.budget;
+        this.outbox = new Outbox(owner.call, budget, Limits.STREAM_QUEUED_BYTES);
         this.grace = new Grace(resources.statistics()::uptimeMillis);
-        this.whenEmpty = whenEmpty;
-        this.whenFailed = whenFailed;
     }
 
     /// Begins to send the messages of a source.
@@ -98,7 +89,7 @@ final class ReplyPump {
     /// @return the refusal if there is no room; the source is closed in this case
     Optional<Failure> start(ReplySource opened) {
         if (!reserve(opened)) {
-            opened.close();
+            owner.closeSource(opened);
             return Optional.of(budget.refusal());
         }
         isLengthy = opened.beginsWithLengthyWork();
@@ -186,7 +177,7 @@ final class ReplyPump {
     private void sendCounted(Reply reply) {
         if (!headersSent) {
             headersSent = true;
-            call.sendHeaders(new Metadata());
+            owner.call.sendHeaders(new Metadata());
         }
         outbox.send(reply);
     }
@@ -227,13 +218,13 @@ final class ReplyPump {
         heldBytes = 0;
         if (ended) {
             close(from);
-            whenEmpty.run();
+            owner.sourceSent();
             return false;
         }
         Failure silent = cut;
         if (silent != null) {
             close(from);
-            whenFailed.accept(from.reportsDoneWork() ? silent.perhapsApplied() : silent);
+            owner.sourceFailed(from.reportsDoneWork() ? silent.perhapsApplied() : silent);
             return false;
         }
         try {
@@ -244,7 +235,7 @@ final class ReplyPump {
             return more;
         } catch (RuntimeException e) {
             close(from);
-            whenFailed.accept(Failures.ofRead(e));
+            owner.sourceFailed(Failures.ofRead(e));
             return false;
         }
     }
@@ -253,7 +244,7 @@ final class ReplyPump {
         int bytes = 0;
         while (!ended && mayMakeAnother(from)) {
             from.noteRoom(budget.room());
-            Optional<Reply> next = from.next();
+            Optional<Reply> next = owner.next(from);
             if (next.isEmpty() && from.isWaiting()) {
                 grace.renew();
                 if (from.keptBytes() == 0) {
@@ -264,7 +255,7 @@ final class ReplyPump {
             }
             if (next.isEmpty()) {
                 close(from);
-                whenEmpty.run();
+                owner.sourceSent();
                 return false;
             }
             count(next.get(), from);
@@ -336,6 +327,6 @@ final class ReplyPump {
         source = null;
         blocked = false;
         unreserve();
-        from.close();
+        owner.closeSource(from);
     }
 }

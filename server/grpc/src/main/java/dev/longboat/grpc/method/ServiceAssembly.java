@@ -1,6 +1,8 @@
 package dev.longboat.grpc.method;
 
+import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
+import dev.longboat.grpc.method.ReceivedMarshaller.Decoder;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCallHandler;
@@ -14,17 +16,27 @@ import java.util.function.Consumer;
 /// methods and schema of the .proto file, and reflection shows them. Confined to one thread.
 public final class ServiceAssembly {
     private final ServiceDescriptor.Builder descriptor;
+    private final int requestBytesMax;
     private final List<Consumer<ServerServiceDefinition.Builder>> methods = new ArrayList<>();
 
-    /// Begins a service that has no methods yet.
+    /// Begins a service whose requests are no longer than [Limits#REQUEST_BYTES_MAX].
     public ServiceAssembly(ServiceDescriptor generated) {
+        this(generated, Limits.REQUEST_BYTES_MAX);
+    }
+
+    /// Begins a service that has no methods yet.
+    public ServiceAssembly(ServiceDescriptor generated, int requestBytesMax) {
+        this.requestBytesMax = requestBytesMax;
         Object schema = generated.getSchemaDescriptor();
         this.descriptor = ServiceDescriptor.newBuilder(generated.getName()).setSchemaDescriptor(schema);
     }
 
-    /// Adds a method.
-    ///
-    /// @param <Q> the request
+    /// Adds a method whose requests are its generated messages.
+    public <Q> ServiceAssembly method(MethodDescriptor<Q, ?> generated, ServerCallHandler<Received<Q>, Reply> handler) {
+        return method(generated, new ReceivedMarshaller<>(Decoder.of(generated), requestBytesMax), handler);
+    }
+
+    /// Adds a method whose requests have a marshaller of their own.
     public <Q> ServiceAssembly method(
             MethodDescriptor<?, ?> generated,
             ReceivedMarshaller<Q> requests,
@@ -45,7 +57,6 @@ public final class ServiceAssembly {
         return generated.getType().serverSendsOneMessage() ? MethodType.CLIENT_STREAMING : MethodType.BIDI_STREAMING;
     }
 
-    /// The service.
     public ServerServiceDefinition build() {
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(descriptor.build());
         methods.forEach(method -> method.accept(service));

@@ -3,7 +3,6 @@ package dev.longboat.grpc.method;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Freshness;
 import dev.longboat.api.View;
-import dev.longboat.calls.ActiveCall;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failure;
@@ -52,12 +51,6 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
     /// Returns what a request must pass before its source is opened.
     private final BiFunction<Q, Admission, CompletableFuture<?>> barrier;
 
-    /// @param opener checks a request and makes the source of its answers; must not wait for the
-    ///     disk
-    public StreamedMethod(CallResources resources, BiFunction<Q, GuardedStore, ReplySource> opener) {
-        this(resources, (request, store, _, _) -> opener.apply(request, store), FailureReply.NONE);
-    }
-
     /// @param opener checks a request and makes the source of its answers, which may wait and
     ///     signal
     public StreamedMethod(CallResources resources, Opener<Q> opener) {
@@ -83,8 +76,6 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
     }
 
     /// Returns a method that reads keys in a view, and is only as fresh as its caller wants (G10).
-    ///
-    /// @param <Q> the request
     public static <Q> StreamedMethod<Q> ofView(CallResources resources, Function<Q, ReadView> view, Opener<Q> opener) {
         return new StreamedMethod<>(
                 resources,
@@ -95,8 +86,6 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
     }
 
     /// Returns a method whose requests say themselves how fresh their reads must be.
-    ///
-    /// @param <Q> the request
     public static <Q> StreamedMethod<Q> ofFreshness(
             CallResources resources, Function<Q, Freshness> freshness, Opener<Q> opener) {
         return new StreamedMethod<>(
@@ -116,13 +105,9 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         });
     }
 
-    /// One call. The listener's methods run on its event loop, and the pump runs on the reader
-    /// pool. Safe for concurrent use.
-    private final class StreamedCall extends ServerCall.Listener<Received<Q>> implements ActiveCall {
-        private final ServerCall<Received<Q>, Reply> call;
+    /// One call. Safe for concurrent use.
+    private final class StreamedCall extends PumpedCall<Q> {
         private final Admission admission;
-        private final ConnectionBudget budget;
-        private final ReplyPump pump;
         private volatile boolean ended;
         private @Nullable Received<Q> request;
 
@@ -141,11 +126,21 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         /// Whether everything has been sent.
         private volatile boolean closed;
 
+        // The next fields are confined to one thread at a time, like the source.
+
+        /// The store with which the source was opened.
+        private GuardedStore store;
+
+        /// The time until the first message is there.
+        private final SlowCalls.Course course = resources.slowCalls().course();
+
+        private boolean asked;
+        private boolean answered;
+
         StreamedCall(ServerCall<Received<Q>, Reply> call, Admission admission) {
-            this.call = call;
+            super(call, resources);
             this.admission = admission;
-            this.budget = CallMeter.connectionBudget(call);
-            this.pump = new ReplyPump(call, resources, this::finish, this::fail);
+            this.store = admission.store();
         }
 
         @Override
@@ -175,54 +170,66 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
             try {
                 switch (request) {
                     case Received.Message<Q>(Q message, int _) -> {
-                        SlowCalls.Course course = resources.slowCalls().course();
                         course.begin(1);
                         course.about(RequestKeys.of(message));
-                        open(message, course);
+                        open(message);
                     }
-                    case Received.Unreadable<Q>(Failure failure) -> fail(failure);
-                    case null -> fail(Failure.of(ErrorReason.STREAM_OUT_OF_ORDER, "a call without a request"));
+                    case Received.Unreadable<Q>(Failure failure) -> sourceFailed(failure);
+                    case null -> sourceFailed(Failure.of(ErrorReason.STREAM_OUT_OF_ORDER, "a call without a request"));
                 }
             } catch (RuntimeException e) {
-                fail(Failures.ofRead(e));
+                sourceFailed(Failures.ofRead(e));
             }
         }
 
         /// Opens the source and starts it, as soon as this node has everything that the request
         /// must see.
-        private void open(Q message, SlowCalls.Course course) {
-            GuardedStore store = admission.store();
+        private void open(Q message) {
+            store = admission.store();
             CompletableFuture<?> passed = barrier.apply(message, admission);
-            CompletableFuture<Boolean> gone = new CompletableFuture<>();
-            sourceGone = gone;
+            sourceGone = new CompletableFuture<>();
             var _ = passed.thenApply(_ -> store.locally(() -> opener.open(message, store, budget, pump::signal)))
-                    .thenAccept(source -> start(new MeasuredSource(source, store, course, gone)))
+                    .thenAccept(this::start)
                     .whenComplete((_, thrown) -> {
                         if (thrown != null) {
-                            gone.complete(true);
-                            fail(Failures.ofRead(thrown));
+                            sourceGone.complete(true);
+                            sourceFailed(Failures.ofRead(thrown));
                         }
                     });
         }
 
         private void start(ReplySource opened) {
             if (!resources.readers().hasRoom(budget)) {
-                opened.close();
+                closeSource(opened);
                 budget.refused();
-                fail(resources.readers().refusal());
+                sourceFailed(resources.readers().refusal());
             } else {
-                pump.start(opened).ifPresent(this::fail);
+                pump.start(opened).ifPresent(this::sourceFailed);
             }
         }
 
         @Override
-        public void onReady() {
-            pump.signal();
+        Optional<Reply> next(ReplySource source) {
+            if (!asked) {
+                asked = true;
+                course.taken();
+            }
+            // A source that also writes must see what others have done to its keys meanwhile.
+            Optional<Reply> next = source.reportsDoneWork() ? source.next() : store.locally(source::next);
+            if (!answered && next.isPresent()) {
+                answered = true;
+                course.told(SlowCalls.Outcome.READ);
+                if (course.end()) {
+                    course.list(call, admission.store().principal().name());
+                }
+            }
+            return next;
         }
 
         @Override
-        public void onCancel() {
-            onComplete();
+        void closeSource(ReplySource source) {
+            sourceGone.complete(true);
+            source.close();
         }
 
         @Override
@@ -246,129 +253,26 @@ public final class StreamedMethod<Q> implements ServerCallHandler<Received<Q>, R
         }
 
         @Override
-        public boolean isInTheWay() {
-            return pump.isInTheWay();
-        }
-
-        @Override
         public void cutOff(Failure why) {
             if (begun.getAndSet(true)) {
                 pump.cutOff(why);
             } else if (!ended) {
-                fail(why);
+                sourceFailed(why);
             }
         }
 
-        private void finish() {
+        @Override
+        void sourceSent() {
             closed = true;
             if (!ended) {
                 call.close(Status.OK, new Metadata());
             }
         }
 
-        private void fail(Failure failure) {
+        @Override
+        void sourceFailed(Failure why) {
             closed = true;
-            resources.statistics().errors().increment();
-            Optional<Reply> instead = failures.inPlaceOf(failure);
-            instead.ifPresent(pump::send);
-            if (instead.isPresent()) {
-                call.close(Status.OK, new Metadata());
-            } else {
-                call.close(failure.status(), failure.trailers());
-            }
-        }
-
-        /// Passes on what another source has, and measures the time until its first message is
-        /// there. Confined to one thread at a time.
-        private final class MeasuredSource implements ReplySource {
-            private final ReplySource source;
-            private final GuardedStore store;
-            private final SlowCalls.Course course;
-            private final CompletableFuture<Boolean> gone;
-            private boolean asked;
-            private boolean answered;
-
-            MeasuredSource(
-                    ReplySource source, GuardedStore store, SlowCalls.Course course, CompletableFuture<Boolean> gone) {
-                this.gone = gone;
-                this.source = source;
-                this.store = store;
-                this.course = course;
-            }
-
-            @Override
-            public Optional<Reply> next() {
-                if (!asked) {
-                    asked = true;
-                    course.taken();
-                }
-                // A source that also writes must see what others have done to its keys meanwhile.
-                Optional<Reply> next = source.reportsDoneWork() ? source.next() : store.locally(source::next);
-                if (!answered && next.isPresent()) {
-                    answered = true;
-                    course.told(SlowCalls.Outcome.READ);
-                    if (course.end()) {
-                        course.list(call, admission.store().principal().name());
-                    }
-                }
-                return next;
-            }
-
-            @Override
-            public boolean isWaiting() {
-                return source.isWaiting();
-            }
-
-            @Override
-            public int reservedBytes() {
-                return source.reservedBytes();
-            }
-
-            @Override
-            public int heldBytes() {
-                return source.heldBytes();
-            }
-
-            @Override
-            public void release() {
-                source.release();
-            }
-
-            @Override
-            public long keptBytes() {
-                return source.keptBytes();
-            }
-
-            @Override
-            public void noteRoom(long bytes) {
-                source.noteRoom(bytes);
-            }
-
-            @Override
-            public boolean reportsDoneWork() {
-                return source.reportsDoneWork();
-            }
-
-            @Override
-            public boolean beginsWithLengthyWork() {
-                return source.beginsWithLengthyWork();
-            }
-
-            @Override
-            public boolean isOftenCancelled() {
-                return source.isOftenCancelled();
-            }
-
-            @Override
-            public boolean isInTheWay() {
-                return source.isInTheWay();
-            }
-
-            @Override
-            public void close() {
-                gone.complete(true);
-                source.close();
-            }
+            refuse(why, failures);
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.DamagedReads;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.Failures;
+import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.SlowCalls;
@@ -22,6 +23,7 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -68,11 +70,7 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
 
     /// @param failures chooses what is answered instead of an error
     public UnaryMethod(CallResources resources, Handler<Q> handler, FailureReply failures) {
-        this(resources, handler, failures, Callers.WITH_RIGHTS);
-    }
-
-    private UnaryMethod(CallResources resources, Handler<Q> handler, FailureReply failures, Callers callers) {
-        this(resources, handler, failures, callers, false);
+        this(resources, handler, failures, Callers.WITH_RIGHTS, false);
     }
 
     private UnaryMethod(
@@ -91,26 +89,20 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
 
     /// Returns a method that also serves callers who may do nothing to the store. Its handler
     /// decides what they are told.
-    ///
-    /// @param <Q> the request
     public static <Q> UnaryMethod<Q> forAnybody(CallResources resources, Handler<Q> handler) {
-        return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.ANYBODY);
+        return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.ANYBODY, false);
     }
 
     /// Like [#forAnybody], for a method that tells how the node is. It answers even while the node
     /// admits nobody.
-    ///
-    /// @param <Q> the request
     public static <Q> UnaryMethod<Q> forObservers(CallResources resources, Handler<Q> handler) {
-        return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.OBSERVERS);
+        return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.OBSERVERS, false);
     }
 
     /// Returns a method that takes every caller for a stranger. For logins: what has expired must
     /// not prevent them.
-    ///
-    /// @param <Q> the request
     static <Q> UnaryMethod<Q> forStrangers(CallResources resources, Handler<Q> handler) {
-        return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.STRANGERS);
+        return new UnaryMethod<>(resources, handler, FailureReply.NONE, Callers.STRANGERS, false);
     }
 
     /// Returns this method with long requests that wait for memory instead of being refused.
@@ -125,6 +117,18 @@ public final class UnaryMethod<Q> implements ServerCallHandler<Received<Q>, Repl
     public interface Handler<Q> {
         /// Handles one request.
         void handle(Q request, Responder responder);
+
+        /// Returns a handler that makes its answer by [ReaderPool#read].
+        static <Q> Handler<Q> reading(ReaderPool pool, BiFunction<Q, GuardedStore, Reply> read) {
+            return (request, responder) ->
+                    pool.read(responder, () -> responder.answer(read.apply(request, responder.store())));
+        }
+
+        /// Returns a handler that does its work by [ReaderPool#write].
+        static <Q> Handler<Q> writing(ReaderPool pool, BiFunction<Q, GuardedStore, Reply> write) {
+            return (request, responder) ->
+                    pool.write(responder, () -> responder.done(write.apply(request, responder.store())));
+        }
     }
 
     @Override

@@ -33,8 +33,7 @@ public final class ValueBytes {
 
     /// Takes the next bytes, as a field of a message.
     public Reply.Bytes take(int field, int bytesMax) {
-        ByteBuffer taken = take(bytesMax);
-        return new Reply.Bytes(field, taken.array(), taken.arrayOffset() + taken.position(), taken.remaining());
+        return new Reply.Bytes(field, take(bytesMax));
     }
 
     /// Takes the next bytes, which must not be changed.

@@ -9,7 +9,6 @@ import dev.longboat.access.Token;
 import dev.longboat.access.User;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
@@ -39,7 +38,7 @@ public final class AccessMessages {
             case RIGHT_UNSPECIFIED, UNRECOGNIZED -> throw invalid("a grant allows to READ, to WRITE or ADMIN");
         };
         KeyRange keys = switch (message.getKeysCase()) {
-            case KEY -> KeyRange.only(Keys.of(message.getKey()));
+            case KEY -> Keys.only(message.getKey());
             case PREFIX -> Keys.prefix(message.getPrefix());
             case RANGE -> Keys.range(message.getRange());
             case KEYS_NOT_SET -> throw invalid("a grant names a key, a prefix or a range");
@@ -48,7 +47,7 @@ public final class AccessMessages {
     }
 
     private static RefusedException invalid(String message) {
-        return new RefusedException(Failure.of(ErrorReason.ACCESS_INVALID, message));
+        return new RefusedException(ErrorReason.ACCESS_INVALID, message);
     }
 
     static dev.longboat.proto.v1.Role message(Role role, List<KeyRange> writeOnly) {

@@ -1,7 +1,5 @@
 package dev.longboat.grpc.server;
 
-import static dev.longboat.grpc.method.ReceivedMarshaller.received;
-
 import dev.longboat.access.Access;
 import dev.longboat.access.Authorization;
 import dev.longboat.access.CreatedToken;
@@ -11,6 +9,7 @@ import dev.longboat.access.Principal;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Numbers;
 import dev.longboat.calls.Reply;
+import dev.longboat.calls.Responder;
 import dev.longboat.grpc.method.AccessMethods;
 import dev.longboat.grpc.method.LoginMethod;
 import dev.longboat.grpc.method.ServiceAssembly;
@@ -18,7 +17,6 @@ import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.AccessGrpc;
 import dev.longboat.proto.v1.AuditRequest;
 import dev.longboat.proto.v1.AuditResponse;
-import dev.longboat.proto.v1.ConfirmUsersRequest;
 import dev.longboat.proto.v1.ConfirmUsersResponse;
 import dev.longboat.proto.v1.CreateTokenRequest;
 import dev.longboat.proto.v1.CreateTokenResponse;
@@ -73,108 +71,62 @@ public final class AccessService implements BindableService {
     public ServerServiceDefinition bindService() {
         AccessMethods methods = new AccessMethods(resources);
         return new ServiceAssembly(AccessGrpc.getServiceDescriptor())
-                .method(
-                        AccessGrpc.getLoginMethod(),
-                        received(LoginRequest.parser()),
-                        new LoginMethod<>(resources, this::login))
-                .method(
-                        AccessGrpc.getWhoAmIMethod(),
-                        received(WhoAmIRequest.parser()),
-                        UnaryMethod.forAnybody(
-                                resources,
-                                (_, responder) -> responder.answer(
-                                        Reply.of(whoAmI(responder.store().principal())))))
-                .method(AccessGrpc.getPutUserMethod(), received(PutUserRequest.parser()), methods.change(this::putUser))
-                .method(
-                        AccessGrpc.getDeleteUserMethod(),
-                        received(DeleteUserRequest.parser()),
-                        methods.change(this::deleteUser))
-                .method(
-                        AccessGrpc.getListUsersMethod(),
-                        received(ListUsersRequest.parser()),
-                        methods.read(this::listUsers))
-                .method(AccessGrpc.getPutRoleMethod(), received(PutRoleRequest.parser()), methods.change(this::putRole))
-                .method(
-                        AccessGrpc.getDeleteRoleMethod(),
-                        received(DeleteRoleRequest.parser()),
-                        methods.change(this::deleteRole))
-                .method(
-                        AccessGrpc.getListRolesMethod(),
-                        received(ListRolesRequest.parser()),
-                        methods.read(this::listRoles))
-                .method(
-                        AccessGrpc.getCreateTokenMethod(),
-                        received(CreateTokenRequest.parser()),
-                        methods.change(this::createToken))
-                .method(
-                        AccessGrpc.getRevokeTokenMethod(),
-                        received(RevokeTokenRequest.parser()),
-                        methods.change(this::revokeToken))
-                .method(
-                        AccessGrpc.getConfirmUsersMethod(),
-                        received(ConfirmUsersRequest.parser()),
-                        methods.change((by, _) -> confirmUsers(by)))
-                .method(
-                        AccessGrpc.getRevokeCertificatesMethod(),
-                        received(RevokeCertificatesRequest.parser()),
-                        methods.change(this::revokeCertificates))
-                .method(
-                        AccessGrpc.getListTokensMethod(),
-                        received(ListTokensRequest.parser()),
-                        methods.read(this::listTokens))
-                .method(AccessGrpc.getSetAuthMethod(), received(SetAuthRequest.parser()), methods.change(this::setAuth))
-                .method(AccessGrpc.getAuditMethod(), received(AuditRequest.parser()), methods.read(this::audit))
+                .method(AccessGrpc.getLoginMethod(), new LoginMethod<>(resources, this::login))
+                .method(AccessGrpc.getWhoAmIMethod(), UnaryMethod.forAnybody(resources, this::whoAmI))
+                .method(AccessGrpc.getPutUserMethod(), methods.change(this::putUser))
+                .method(AccessGrpc.getDeleteUserMethod(), methods.change(this::deleteUser))
+                .method(AccessGrpc.getListUsersMethod(), methods.read(this::listUsers))
+                .method(AccessGrpc.getPutRoleMethod(), methods.change(this::putRole))
+                .method(AccessGrpc.getDeleteRoleMethod(), methods.change(this::deleteRole))
+                .method(AccessGrpc.getListRolesMethod(), methods.read(this::listRoles))
+                .method(AccessGrpc.getCreateTokenMethod(), methods.change(this::createToken))
+                .method(AccessGrpc.getRevokeTokenMethod(), methods.change(this::revokeToken))
+                .method(AccessGrpc.getConfirmUsersMethod(), methods.change((by, _) -> confirmUsers(by)))
+                .method(AccessGrpc.getRevokeCertificatesMethod(), methods.change(this::revokeCertificates))
+                .method(AccessGrpc.getListTokensMethod(), methods.read(this::listTokens))
+                .method(AccessGrpc.getSetAuthMethod(), methods.change(this::setAuth))
+                .method(AccessGrpc.getAuditMethod(), methods.read(this::audit))
                 .build();
     }
 
-    private WhoAmIResponse whoAmI(Principal by) {
-        Identity identity = access.identity(by);
-        return WhoAmIResponse.newBuilder()
+    private void whoAmI(WhoAmIRequest request, Responder responder) {
+        Identity identity = access.identity(responder.store().principal());
+        responder.answer(Reply.of(WhoAmIResponse.newBuilder()
                 .setUser(identity.user())
                 .addAllRoles(identity.roles())
                 .addAllGrants(
-                        identity.grants().stream().map(AccessMessages::message).toList())
-                .build();
+                        identity.grants().stream().map(AccessMessages::message).toList())));
     }
 
-    private PutUserResponse putUser(Principal by, PutUserRequest request) {
+    private Reply putUser(Principal by, PutUserRequest request) {
+        Optional<List<String>> roles = request.getSetRoles() ? Optional.of(request.getRolesList()) : Optional.empty();
+        var seen = Optional.of(request.getSeen()).filter(_ -> request.hasSeen()).map(AccessMessages::user);
         boolean created = access.putUser(
-                by,
-                request.getName(),
-                given(request.getPassword()),
-                request.getSetRoles() ? Optional.of(request.getRolesList()) : Optional.empty(),
-                expected(
-                        request.getOnlyNew(),
-                        request.hasSeen() ? Optional.of(AccessMessages.user(request.getSeen())) : Optional.empty()));
-        return PutUserResponse.newBuilder().setCreated(created).build();
+                by, request.getName(), given(request.getPassword()), roles, expected(request.getOnlyNew(), seen));
+        return Reply.of(PutUserResponse.newBuilder().setCreated(created));
     }
 
     private static Optional<String> given(String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 
-    private DeleteUserResponse deleteUser(Principal by, DeleteUserRequest request) {
-        return DeleteUserResponse.newBuilder()
-                .setDeleted(access.deleteUser(by, request.getName()))
-                .build();
+    private Reply deleteUser(Principal by, DeleteUserRequest request) {
+        return Reply.of(DeleteUserResponse.newBuilder().setDeleted(access.deleteUser(by, request.getName())));
     }
 
-    private ListUsersResponse listUsers(Principal by, ListUsersRequest request) {
+    private Reply listUsers(Principal by, ListUsersRequest request) {
         var users = access.users(by).stream().map(AccessMessages::message).toList();
         var page = ListPage.of(users, user -> user.getName(), request.getFrom(), request.getLimit());
-        return ListUsersResponse.newBuilder()
-                .addAllUsers(page.items())
-                .setNext(page.next())
-                .build();
+        return Reply.of(ListUsersResponse.newBuilder().addAllUsers(page.items()).setNext(page.next()));
     }
 
-    private PutRoleResponse putRole(Principal by, PutRoleRequest request) {
+    private Reply putRole(Principal by, PutRoleRequest request) {
         var role = AccessMessages.role(request.getRole());
         boolean created = request.hasSeen()
                 ? access.changeGrants(
                         by, role, expected(request.getOnlyNew(), Optional.of(AccessMessages.role(request.getSeen()))))
                 : access.putRole(by, role, expected(request.getOnlyNew(), Optional.empty()));
-        return PutRoleResponse.newBuilder().setCreated(created).build();
+        return Reply.of(PutRoleResponse.newBuilder().setCreated(created));
     }
 
     /// Returns the condition that a request sets for the present user or role.
@@ -182,68 +134,56 @@ public final class AccessService implements BindableService {
         return present -> (!onlyNew || present.isEmpty()) && (seen.isEmpty() || seen.equals(present));
     }
 
-    private DeleteRoleResponse deleteRole(Principal by, DeleteRoleRequest request) {
-        return DeleteRoleResponse.newBuilder()
-                .setDeleted(access.deleteRole(by, request.getName()))
-                .build();
+    private Reply deleteRole(Principal by, DeleteRoleRequest request) {
+        return Reply.of(DeleteRoleResponse.newBuilder().setDeleted(access.deleteRole(by, request.getName())));
     }
 
-    private ListRolesResponse listRoles(Principal by, ListRolesRequest request) {
+    private Reply listRoles(Principal by, ListRolesRequest request) {
         var writeOnly = access.writeOnly(by);
         var roles = access.roles(by).stream()
                 .map(role -> AccessMessages.message(role, writeOnly.getOrDefault(role.name(), List.of())))
                 .toList();
         var page = ListPage.of(roles, role -> role.getName(), request.getFrom(), request.getLimit());
-        return ListRolesResponse.newBuilder()
-                .addAllRoles(page.items())
-                .setNext(page.next())
-                .build();
+        return Reply.of(ListRolesResponse.newBuilder().addAllRoles(page.items()).setNext(page.next()));
     }
 
-    private CreateTokenResponse createToken(Principal by, CreateTokenRequest request) {
+    private Reply createToken(Principal by, CreateTokenRequest request) {
         CreatedToken created = access.createToken(by, given(request.getUser()), request.getNote(), request.getTtlMs());
-        return CreateTokenResponse.newBuilder()
+        return Reply.of(CreateTokenResponse.newBuilder()
                 .setToken(created.token())
-                .setAbout(AccessMessages.message(created.about()))
-                .build();
+                .setAbout(AccessMessages.message(created.about())));
     }
 
-    private RevokeTokenResponse revokeToken(Principal by, RevokeTokenRequest request) {
-        return RevokeTokenResponse.newBuilder()
-                .setRevoked(access.revokeToken(by, request.getId()))
-                .build();
+    private Reply revokeToken(Principal by, RevokeTokenRequest request) {
+        return Reply.of(RevokeTokenResponse.newBuilder().setRevoked(access.revokeToken(by, request.getId())));
     }
 
-    private SetAuthResponse setAuth(Principal by, SetAuthRequest request) {
+    private Reply setAuth(Principal by, SetAuthRequest request) {
         if (request.getDisabled()) {
             access.accounts().suspend(by);
         } else {
             access.accounts().resume(by);
         }
-        return SetAuthResponse.getDefaultInstance();
+        return Reply.of(SetAuthResponse.getDefaultInstance());
     }
 
-    private ConfirmUsersResponse confirmUsers(Principal by) {
-        return ConfirmUsersResponse.newBuilder()
-                .setConfirmed(access.quarantine().confirm(by))
-                .build();
+    private Reply confirmUsers(Principal by) {
+        return Reply.of(ConfirmUsersResponse.newBuilder()
+                .setConfirmed(access.quarantine().confirm(by)));
     }
 
-    private RevokeCertificatesResponse revokeCertificates(Principal by, RevokeCertificatesRequest request) {
-        return RevokeCertificatesResponse.newBuilder()
-                .setRevoked(access.revokeCertificates(by, request.getUser()))
-                .build();
+    private Reply revokeCertificates(Principal by, RevokeCertificatesRequest request) {
+        return Reply.of(
+                RevokeCertificatesResponse.newBuilder().setRevoked(access.revokeCertificates(by, request.getUser())));
     }
 
-    private ListTokensResponse listTokens(Principal by, ListTokensRequest request) {
+    private Reply listTokens(Principal by, ListTokensRequest request) {
         var tokens = access.tokens(by, given(request.getUser())).stream()
                 .map(AccessMessages::message)
                 .toList();
         var page = ListPage.of(tokens, AccessService::position, request.getFrom(), request.getLimit());
-        return ListTokensResponse.newBuilder()
-                .addAllTokens(page.items())
-                .setNext(page.next())
-                .build();
+        return Reply.of(
+                ListTokensResponse.newBuilder().addAllTokens(page.items()).setNext(page.next()));
     }
 
     /// Returns a text that sorts as tokens are listed: by their age, and then by their ids.
@@ -251,20 +191,15 @@ public final class AccessService implements BindableService {
         return HexFormat.of().toHexDigits(token.getCreatedMs()) + token.getId();
     }
 
-    private AuditResponse audit(Principal by, AuditRequest request) {
+    private Reply audit(Principal by, AuditRequest request) {
         long before = Numbers.notNegative("before_id", request.getBeforeId());
-        long asked = Numbers.notNegative("limit", request.getLimit());
-        int limit = (int) (asked == 0 ? EVENTS_DEFAULT : Math.min(asked, EVENTS_MAX));
-        return AuditResponse.newBuilder()
-                .addAllEvents(access.audit(by, before, limit).stream()
-                        .map(AccessMessages::message)
-                        .toList())
-                .build();
+        int limit = Numbers.limit(request.getLimit(), EVENTS_DEFAULT, EVENTS_MAX);
+        var events = access.audit(by, before, limit).stream().map(AccessMessages::message);
+        return Reply.of(AuditResponse.newBuilder().addAllEvents(events.toList()));
     }
 
     private LoginResponse login(LoginRequest request, Origin from, Optional<Authorization> before) {
-        CreatedToken created =
-                resources.access().login(request.getUser(), request.getPassword(), request.getTtlMs(), from, before);
+        CreatedToken created = access.login(request.getUser(), request.getPassword(), request.getTtlMs(), from, before);
         return LoginResponse.newBuilder()
                 .setToken(created.token())
                 .setExpiresMs(created.about().expiresMillis())

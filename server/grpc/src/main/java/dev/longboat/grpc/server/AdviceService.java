@@ -1,19 +1,15 @@
 package dev.longboat.grpc.server;
 
-import static dev.longboat.grpc.method.ReceivedMarshaller.received;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.BytesValue;
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.Reading;
+import dev.longboat.calls.ConditionReport;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.engine.internal.shared.RuleWait;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.internal.AdviceGrpc;
-import dev.longboat.proto.v1.ListConditionsRequest;
-import dev.longboat.proto.v1.ListConditionsResponse;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.nio.ByteBuffer;
@@ -27,23 +23,12 @@ public record AdviceService(CallResources resources, Supplier<List<RuleWait>> wa
         return new ServiceAssembly(AdviceGrpc.getServiceDescriptor())
                 .method(
                         AdviceGrpc.getConditionsMethod(),
-                        received(ListConditionsRequest.parser()),
-                        UnaryMethod.forObservers(resources, (_, responder) -> conditions(responder)))
+                        UnaryMethod.forObservers(
+                                resources, ClusterService.listing(resources, ConditionReport::conditions)))
                 .method(
                         AdviceGrpc.getWaitingRulesMethod(),
-                        received(BytesValue.parser()),
                         UnaryMethod.forObservers(resources, (_, responder) -> waitingRules(responder)))
                 .build();
-    }
-
-    private void conditions(Responder responder) {
-        responder.store().requireReadingAll();
-        Reading.when(
-                resources.statistics().conditions(),
-                responder,
-                report -> responder.answer(Reply.of(ListConditionsResponse.newBuilder()
-                        .addAllConditions(report.conditions())
-                        .build())));
     }
 
     private void waitingRules(Responder responder) {

@@ -14,7 +14,6 @@ import dev.longboat.grpc.method.ReplySource;
 import dev.longboat.proto.v1.BackupBegin;
 import dev.longboat.proto.v1.BackupChunk;
 import dev.longboat.proto.v1.BackupEnd;
-import dev.longboat.proto.v1.BackupFile;
 import dev.longboat.proto.v1.BackupFileBegin;
 import dev.longboat.proto.v1.BackupFileEnd;
 import dev.longboat.proto.v1.BackupRequest;
@@ -40,12 +39,10 @@ final class BackupReplies implements ReplySource {
 
     @Override
     public Optional<Reply> next() {
-        BackupSource parts = source;
-        if (parts == null) {
-            parts = new BackupSource(image(), held);
-            source = parts;
+        if (source == null) {
+            source = new BackupSource(image(), held);
         }
-        return parts.next().map(BackupReplies::reply);
+        return source.next().map(BackupReplies::reply);
     }
 
     private Image image() {
@@ -59,35 +56,25 @@ final class BackupReplies implements ReplySource {
     private static Reply reply(BackupPart part) {
         BackupResponse.Builder message = BackupResponse.newBuilder();
         return switch (part) {
-            case BackupPart.Begin begin ->
-                Reply.of(message.setBegin(begin(begin)).build());
+            case BackupPart.Begin begin -> Reply.of(message.setBegin(begin(begin)));
             case BackupPart.FileBegin(String name, long bytes, long from) ->
                 Reply.of(message.setFileBegin(BackupFileBegin.newBuilder()
-                                .setName(name)
-                                .setBytes(bytes)
-                                .setFrom(from))
-                        .build());
-            case BackupPart.Chunk(long offset, ByteBuffer data, int crc32c) ->
-                Reply.of(new Reply.Nested(
-                        BackupResponse.CHUNK_FIELD_NUMBER,
-                        Reply.of(
-                                new Reply.Fields(BackupChunk.newBuilder()
-                                        .setOffset(offset)
-                                        .setCrc32C(crc32c)
-                                        .build()),
-                                new Reply.Bytes(
-                                        BackupChunk.DATA_FIELD_NUMBER,
-                                        data.array(),
-                                        data.arrayOffset() + data.position(),
-                                        data.remaining()))));
+                        .setName(name)
+                        .setBytes(bytes)
+                        .setFrom(from)));
+            case BackupPart.Chunk(long offset, ByteBuffer data, int crc32c) -> {
+                Reply.Part head = new Reply.Fields(
+                        BackupChunk.newBuilder().setOffset(offset).setCrc32C(crc32c));
+                Reply chunk = Reply.of(head, new Reply.Bytes(BackupChunk.DATA_FIELD_NUMBER, data));
+                yield Reply.of(new Reply.Nested(BackupResponse.CHUNK_FIELD_NUMBER, chunk));
+            }
             case BackupPart.FileEnd(int crc32c, Optional<ScrubFinding> damage) -> {
                 BackupFileEnd.Builder end = BackupFileEnd.newBuilder().setCrc32C(crc32c);
                 damage.map(AdminService::finding).ifPresent(end::setDamage);
-                yield Reply.of(message.setFileEnd(end).build());
+                yield Reply.of(message.setFileEnd(end));
             }
             case BackupPart.End(long sentBytes) ->
-                Reply.of(message.setEnd(BackupEnd.newBuilder().setSentBytes(sentBytes))
-                        .build());
+                Reply.of(message.setEnd(BackupEnd.newBuilder().setSentBytes(sentBytes)));
         };
     }
 
@@ -96,8 +83,7 @@ final class BackupReplies implements ReplySource {
                 .setStoreId(begin.store().toString().replace("-", ""))
                 .setRevision(begin.revision());
         begin.files()
-                .forEach(file -> message.addFiles(
-                        BackupFile.newBuilder().setName(file.name()).setBytes(file.bytes())));
+                .forEach(file -> message.addFilesBuilder().setName(file.name()).setBytes(file.bytes()));
         return message.build();
     }
 

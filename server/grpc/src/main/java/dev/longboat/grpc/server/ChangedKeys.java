@@ -1,7 +1,6 @@
 package dev.longboat.grpc.server;
 
 import dev.longboat.api.KeyRange;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +32,6 @@ final class ChangedKeys {
     }
 
     private static RefusedException refusal(String message) {
-        return new RefusedException(Failure.of(ErrorReason.SELECTOR_MISSING, message));
+        return new RefusedException(ErrorReason.SELECTOR_MISSING, message);
     }
 }

@@ -1,6 +1,7 @@
 package dev.longboat.grpc.server;
 
-import static dev.longboat.grpc.method.ReceivedMarshaller.received;
+import static dev.longboat.grpc.method.UnaryMethod.Handler.reading;
+import static dev.longboat.grpc.method.UnaryMethod.Handler.writing;
 
 import dev.longboat.access.GuardedStore;
 import dev.longboat.calls.CallResources;
@@ -11,8 +12,6 @@ import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.ClockState;
 import dev.longboat.proto.v1.ClocksGrpc;
-import dev.longboat.proto.v1.CorrectClockRequest;
-import dev.longboat.proto.v1.ReadClockRequest;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.time.Duration;
@@ -32,36 +31,20 @@ public final class ClocksService implements BindableService {
         return new ServiceAssembly(ClocksGrpc.getServiceDescriptor())
                 .method(
                         ClocksGrpc.getReadClockMethod(),
-                        received(ReadClockRequest.parser()),
                         new UnaryMethod<>(
                                 resources,
-                                (_, responder) -> resources
-                                        .readers()
-                                        .read(
-                                                responder,
-                                                () -> responder.answer(state(
-                                                        responder.store(),
-                                                        responder
-                                                                .store()
-                                                                .clock()
-                                                                .ahead())))))
+                                reading(
+                                        resources.readers(),
+                                        (_, store) -> state(store, store.clock().ahead()))))
                 .method(
                         ClocksGrpc.getCorrectClockMethod(),
-                        received(CorrectClockRequest.parser()),
-                        new UnaryMethod<>(
-                                resources,
-                                (_, responder) -> turns.write(
-                                        responder,
-                                        () -> responder.done(state(
-                                                responder.store(),
-                                                responder.store().correctClock())))))
+                        new UnaryMethod<>(resources, writing(turns, (_, store) -> state(store, store.correctClock()))))
                 .build();
     }
 
     private static Reply state(GuardedStore store, Duration ahead) {
         return Reply.of(ClockState.newBuilder()
                 .setTimeMs(store.clock().now().toEpochMilli())
-                .setAheadMs(ahead.toMillis())
-                .build());
+                .setAheadMs(ahead.toMillis()));
     }
 }

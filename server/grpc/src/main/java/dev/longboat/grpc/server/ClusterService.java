@@ -1,14 +1,11 @@
 package dev.longboat.grpc.server;
 
-import static dev.longboat.grpc.method.ReceivedMarshaller.received;
-
-import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Right;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.ClusterChanges;
-import dev.longboat.calls.Failure;
+import dev.longboat.calls.ConditionReport;
+import dev.longboat.calls.Numbers;
 import dev.longboat.calls.Reading;
-import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Vacuums;
@@ -18,19 +15,18 @@ import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.ClusterChange;
 import dev.longboat.proto.v1.ClusterGrpc;
-import dev.longboat.proto.v1.ClusterStatusRequest;
 import dev.longboat.proto.v1.CompareReplicasRequest;
-import dev.longboat.proto.v1.DescribeNodeRequest;
-import dev.longboat.proto.v1.ErrorReason;
-import dev.longboat.proto.v1.ListConditionsRequest;
 import dev.longboat.proto.v1.ListConditionsResponse;
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.proto.v1.ReportedCondition;
 import dev.longboat.proto.v1.RotateCaRequest;
 import dev.longboat.proto.v1.VacuumRequest;
 import dev.longboat.proto.v1.VacuumResponse;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
+import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /// Implements the service `longboat.v1.Cluster`: it checks rights, and asks the [Membership]. Its
 /// handlers never block. Safe for concurrent use.
@@ -40,40 +36,25 @@ public record ClusterService(CallResources resources) implements BindableService
         return new ServiceAssembly(ClusterGrpc.getServiceDescriptor())
                 .method(
                         ClusterGrpc.getDescribeMethod(),
-                        received(DescribeNodeRequest.parser()),
-                        UnaryMethod.forObservers(
-                                resources, (_, responder) -> responder.answer(Reply.of(describe(responder.store())))))
+                        UnaryMethod.forObservers(resources, (_, responder) -> describe(responder)))
                 .method(
                         ClusterGrpc.getStatusMethod(),
-                        received(ClusterStatusRequest.parser()),
                         UnaryMethod.forObservers(resources, (_, responder) -> status(responder)))
                 .method(
                         ClusterGrpc.getListConditionsMethod(),
-                        received(ListConditionsRequest.parser()),
-                        UnaryMethod.forObservers(resources, (_, responder) -> listConditions(responder)))
-                .method(
-                        ClusterGrpc.getChangeMethod(),
-                        received(ClusterChange.parser()),
-                        UnaryMethod.<ClusterChange>forAnybody(
-                                resources,
-                                (change, responder) -> Writing.start(
-                                        responder,
-                                        () -> ClusterChanges.change(
-                                                resources, responder.store().principal(), change),
-                                        changed -> responder.done(Reply.of(changed)))))
-                .method(
-                        ClusterGrpc.getVacuumMethod(),
-                        received(VacuumRequest.parser()),
-                        new UnaryMethod<>(resources, this::vacuum))
-                .method(
-                        ClusterGrpc.getCompareReplicasMethod(),
-                        received(CompareReplicasRequest.parser()),
-                        new UnaryMethod<>(resources, this::compare))
-                .method(
-                        ClusterGrpc.getRotateCaMethod(),
-                        received(RotateCaRequest.parser()),
-                        new UnaryMethod<>(resources, this::rotateCa))
+                        UnaryMethod.forObservers(resources, listing(resources, ConditionReport::troubles)))
+                .method(ClusterGrpc.getChangeMethod(), UnaryMethod.forAnybody(resources, this::change))
+                .method(ClusterGrpc.getVacuumMethod(), new UnaryMethod<>(resources, this::vacuum))
+                .method(ClusterGrpc.getCompareReplicasMethod(), new UnaryMethod<>(resources, this::compare))
+                .method(ClusterGrpc.getRotateCaMethod(), new UnaryMethod<>(resources, this::rotateCa))
                 .build();
+    }
+
+    private void change(ClusterChange change, Responder responder) {
+        Writing.start(
+                responder,
+                () -> ClusterChanges.change(resources, responder.store().principal(), change),
+                changed -> responder.done(Reply.of(changed)));
     }
 
     private void vacuum(VacuumRequest request, Responder responder) {
@@ -85,7 +66,7 @@ public record ClusterService(CallResources resources) implements BindableService
                 response.addNodes(Vacuums.poll(space, request.getId()).toBuilder()
                         .setName(resources.node().getName()));
             }
-            responder.answer(Reply.of(response.build()));
+            responder.answer(Reply.of(response));
         });
     }
 
@@ -105,19 +86,15 @@ public record ClusterService(CallResources resources) implements BindableService
 
     private static void requireId(long id, String work) {
         if (id == 0) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.NUMBER_OUT_OF_RANGE, work + " needs a random id, not 0", "field", "id", "value", 0));
+            throw Numbers.outOfRange("id", 0, work + " needs a random id, not 0");
         }
     }
 
-    private NodeState describe(GuardedStore store) {
+    private void describe(Responder responder) {
         NodeState node = resources.node();
-        return store.principal().rights().allowSomewhere(Right.READ)
-                ? node
-                : NodeState.newBuilder()
-                        .setRole(node.getRole())
-                        .setReady(node.getReady())
-                        .build();
+        NodeState.Builder least = NodeState.newBuilder().setRole(node.getRole()).setReady(node.getReady());
+        boolean mayRead = responder.store().principal().rights().allowSomewhere(Right.READ);
+        responder.answer(Reply.of(mayRead ? node : least.build()));
     }
 
     private void status(Responder responder) {
@@ -125,13 +102,16 @@ public record ClusterService(CallResources resources) implements BindableService
         Reading.when(resources.membership().status(), responder, status -> responder.answer(Reply.of(status)));
     }
 
-    private void listConditions(Responder responder) {
-        responder.store().requireReadingAll();
-        Reading.when(
-                resources.statistics().conditions(),
-                responder,
-                report -> responder.answer(Reply.of(ListConditionsResponse.newBuilder()
-                        .addAllConditions(report.troubles())
-                        .build())));
+    /// Returns a handler that answers with some of the conditions.
+    static <Q> UnaryMethod.Handler<Q> listing(
+            CallResources resources, Function<ConditionReport, List<ReportedCondition>> shown) {
+        return (_, responder) -> {
+            responder.store().requireReadingAll();
+            Reading.when(
+                    resources.statistics().conditions(),
+                    responder,
+                    report -> responder.answer(
+                            Reply.of(ListConditionsResponse.newBuilder().addAllConditions(shown.apply(report)))));
+        };
     }
 }

@@ -1,6 +1,5 @@
 package dev.longboat.grpc.server;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedSnapshot;
@@ -51,17 +50,9 @@ record HistoryOperations(CallResources resources) {
         Key key = Keys.of(request.getKey());
         View view = Views.of(request.getView());
         long before = Numbers.notNegative("before_revision", request.getBeforeRevision());
-        long limit = Numbers.notNegative("limit", request.getLimit());
-        int page = (int) (limit == 0 ? EVENTS_MAX : Math.min(limit, EVENTS_MAX));
-        read(
-                responder,
-                () -> page(
-                        responder.store(),
-                        key,
-                        view,
-                        before == 0 ? Long.MAX_VALUE : before,
-                        page,
-                        request.getKeysOnly()));
+        int limit = Numbers.limit(request.getLimit(), EVENTS_MAX, EVENTS_MAX);
+        long bound = before == 0 ? Long.MAX_VALUE : before;
+        read(responder, () -> page(responder.store(), key, view, bound, limit, request.getKeysOnly()));
     }
 
     private static HistoryResponse page(
@@ -91,16 +82,16 @@ record HistoryOperations(CallResources resources) {
         return switch (event) {
             case KeyEvent.Put(KeyValue pair) -> {
                 HistoryEvent.Builder written = HistoryEvent.newBuilder().setVersion(Replies.version(pair.version()));
-                yield keysOnly
-                        ? written.setValueOmitted(true).build()
-                        : written.setValue(UnsafeByteOperations.unsafeWrap(
-                                        pair.value().bytes()))
-                                .build();
+                if (!keysOnly) {
+                    written.setValue(
+                            UnsafeByteOperations.unsafeWrap(pair.value().bytes()));
+                }
+                yield written.setValueOmitted(keysOnly).build();
             }
             case KeyEvent.Deleted ended ->
                 HistoryEvent.newBuilder()
                         .setVersion(KeyVersion.newBuilder()
-                                .setKey(ByteString.copyFrom(ended.key().bytes()))
+                                .setKey(Keys.bytes(ended.key()))
                                 .setRevision(ended.revision())
                                 .setOrdinal(ended.ordinal())
                                 .setStampMs(ended.stampMs())
@@ -122,19 +113,17 @@ record HistoryOperations(CallResources resources) {
         });
     }
 
-    void listHorizons(Responder responder) {
-        read(responder, () -> {
-            ListHorizonsResponse.Builder response = ListHorizonsResponse.newBuilder()
-                    .setKeepsNotes(responder.store().undos().keepsNotes())
-                    .setKeepsReplaced(responder.store().undos().keepsReplaced());
-            for (PrefixHorizon horizon : responder.store().prefixHorizons().all()) {
-                response.addHorizonsBuilder()
-                        .setPrefix(ByteString.copyFrom(horizon.prefix().bytes()))
-                        .setAgeMs(horizon.age().orElse(Duration.ZERO).toMillis())
-                        .setOldestRevision(horizon.oldestRevision());
-            }
-            return response.build();
-        });
+    static Reply horizons(GuardedStore store) {
+        ListHorizonsResponse.Builder response = ListHorizonsResponse.newBuilder()
+                .setKeepsNotes(store.undos().keepsNotes())
+                .setKeepsReplaced(store.undos().keepsReplaced());
+        for (PrefixHorizon horizon : store.prefixHorizons().all()) {
+            response.addHorizonsBuilder()
+                    .setPrefix(Keys.bytes(horizon.prefix()))
+                    .setAgeMs(horizon.age().orElse(Duration.ZERO).toMillis())
+                    .setOldestRevision(horizon.oldestRevision());
+        }
+        return Reply.of(response);
     }
 
     void erase(EraseRequest request, Responder responder) {
@@ -142,10 +131,8 @@ record HistoryOperations(CallResources resources) {
                 responder,
                 () -> Transaction.of(new Operation.Erase(
                         Keys.of(request.getKey()), Numbers.notNegative("revision", request.getRevision()))),
-                (Commit commit) -> responder.done(Reply.of(EraseResponse.newBuilder()
-                        .setErased(commit.changed())
-                        .setRevision(commit.storeRevision())
-                        .build())));
+                (Commit commit) -> responder.done(Reply.of(
+                        EraseResponse.newBuilder().setErased(commit.changed()).setRevision(commit.storeRevision()))));
     }
 
     void trimTo(TrimToRequest request, Responder responder) {
@@ -153,12 +140,8 @@ record HistoryOperations(CallResources resources) {
                 responder,
                 () -> responder
                         .store()
-                        .trimToAsync(
-                                Numbers.notNegative("revision", request.getRevision()),
-                                responder.connectionBudget().caller()),
-                _ -> responder.done(Reply.of(TrimToResponse.newBuilder()
-                        .setOldestRevision(request.getRevision())
-                        .build())));
+                        .trimToAsync(Numbers.notNegative("revision", request.getRevision()), responder.caller()),
+                _ -> responder.done(Reply.of(TrimToResponse.newBuilder().setOldestRevision(request.getRevision()))));
     }
 
     private void read(Responder responder, Supplier<MessageLite> answer) {

@@ -1,6 +1,5 @@
 package dev.longboat.grpc.server;
 
-import com.google.protobuf.ByteString;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.Right;
 import dev.longboat.api.Key;
@@ -11,7 +10,7 @@ import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.Failure;
+import dev.longboat.calls.Keys;
 import dev.longboat.calls.LeaseIds;
 import dev.longboat.calls.Numbers;
 import dev.longboat.calls.OneByOne;
@@ -83,7 +82,7 @@ final class LeaseOperations {
     /// still end before the put is committed.
     static void requireLease(GuardedStore store, Operation.Put put) {
         if (put.lease() != 0 && put.ttlMillis() == 0 && !store.mayHaveLease(put.lease())) {
-            throw new RefusedException(noLease(put.lease()));
+            throw noLease(put.lease());
         }
     }
 
@@ -94,30 +93,27 @@ final class LeaseOperations {
                 () -> {
                     long named = Numbers.notNegative("lease", request.getLease());
                     return Transaction.of(
-                            new Operation.Grant(named == 0 ? ids(store).getAsLong() : named, request.getTtlMs()));
+                            new Operation.Grant(named == 0 ? LeaseIds.draw(store) : named, request.getTtlMs()));
                 },
                 commit -> {
                     Lease lease = ((OperationResult.Grant) commit.results().getFirst()).lease();
                     responder.done(Reply.of(GrantLeaseResponse.newBuilder()
                             .setLease(lease.id())
                             .setTtlMs(lease.ttl().toMillis())
-                            .setRevision(lease.revision())
-                            .build()));
+                            .setRevision(lease.revision())));
                 });
     }
 
     void renew(RenewLeaseRequest request, Responder responder) {
         Reading.when(
                 responder.store().sharedLeases().renew(request.getLease(), readers(responder)), responder, renewed -> {
-                    Duration ttl = renewed.orElseThrow(() -> new RefusedException(noLease(request.getLease())));
-                    responder.done(Reply.of(RenewLeaseResponse.newBuilder()
-                            .setTtlMs(ttl.toMillis())
-                            .build()));
+                    Duration ttl = renewed.orElseThrow(() -> noLease(request.getLease()));
+                    responder.done(Reply.of(RenewLeaseResponse.newBuilder().setTtlMs(ttl.toMillis())));
                 });
     }
 
     private Executor readers(Responder responder) {
-        return work -> resources.readers().execute(responder.connectionBudget(), work);
+        return resources.readers().furtherSteps(responder.connectionBudget());
     }
 
     /// Ends a lease. For a caller who may not write every key, its keys are looked at first.
@@ -140,8 +136,7 @@ final class LeaseOperations {
                     responder.done(Reply.of(RevokeLeaseResponse.newBuilder()
                             .setKeys(revoked.previous().size())
                             .setRevision(commit.storeRevision())
-                            .setMore(!revoked.ended())
-                            .build()));
+                            .setMore(!revoked.ended())));
                 });
     }
 
@@ -150,7 +145,7 @@ final class LeaseOperations {
         byte[] after = request.getKeysAfter().toByteArray();
         GuardedStore store = responder.store();
         Reading.when(store.sharedLeases().status(request.getLease(), readers(responder)), responder, known -> {
-            var found = known.orElseThrow(() -> new RefusedException(noLease(request.getLease())));
+            var found = known.orElseThrow(() -> noLease(request.getLease()));
             Runnable read = () -> responder.answer(Reply.of(status(store, found, after, limit)));
             if (limit == 0) {
                 read.run();
@@ -165,8 +160,7 @@ final class LeaseOperations {
         GetLeaseResponse.Builder response = GetLeaseResponse.newBuilder().setLease(status(found));
         if (limit > 0) {
             HeldKeys held = store.heldKeys(found.lease(), after, limit);
-            held.keys().forEach(key -> response.addKeys(ByteString.copyFrom(key.bytes())));
-            response.setMore(held.more());
+            response.addAllKeys(Keys.bytes(held.keys())).setMore(held.more());
         }
         return response.build();
     }
@@ -176,8 +170,7 @@ final class LeaseOperations {
     }
 
     private static ListLeasesResponse page(ListLeasesRequest request, GuardedStore store) {
-        long asked = Numbers.notNegative("limit", request.getLimit());
-        int limit = (int) (asked == 0 ? PAGE_MAX : Math.min(asked, PAGE_MAX));
+        int limit = Numbers.limit(request.getLimit(), PAGE_MAX, PAGE_MAX);
         List<dev.longboat.api.LeaseStatus> found =
                 store.leases(Numbers.notNegative("after", request.getAfter()), limit + 1);
         return ListLeasesResponse.newBuilder()
@@ -196,7 +189,7 @@ final class LeaseOperations {
                 .build();
     }
 
-    private static Failure noLease(long lease) {
-        return Failure.of(ErrorReason.LEASE_NOT_FOUND, "there is no lease " + lease);
+    private static RefusedException noLease(long lease) {
+        return new RefusedException(ErrorReason.LEASE_NOT_FOUND, "there is no lease " + lease);
     }
 }

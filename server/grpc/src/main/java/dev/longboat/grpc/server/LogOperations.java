@@ -1,6 +1,7 @@
 package dev.longboat.grpc.server;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.access.GuardedStore;
 import dev.longboat.api.DiffPage;
 import dev.longboat.api.DiffQuery;
 import dev.longboat.api.Difference;
@@ -9,14 +10,10 @@ import dev.longboat.api.LogEntry;
 import dev.longboat.api.LogPage;
 import dev.longboat.api.LogQuery;
 import dev.longboat.api.Note;
-import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Numbers;
 import dev.longboat.calls.PageBudget;
-import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
-import dev.longboat.calls.Responder;
-import dev.longboat.calls.Writing;
 import dev.longboat.proto.v1.DiffRequest;
 import dev.longboat.proto.v1.DiffResponse;
 import dev.longboat.proto.v1.EraseMessageRequest;
@@ -25,16 +22,9 @@ import dev.longboat.proto.v1.LogRequest;
 import dev.longboat.proto.v1.LogResponse;
 import java.util.Optional;
 
-/// Carries out Log, Diff and EraseMessage. Safe for concurrent use.
+/// Carries out Log, Diff and EraseMessage. All three may wait for the disk. Holds no state.
 final class LogOperations {
-    private final ReaderPool readers;
-    private final ReaderPool looks;
-
-    /// @param looks for work that takes long and changes nothing
-    LogOperations(CallResources resources, ReaderPool looks) {
-        this.readers = resources.readers();
-        this.looks = looks;
-    }
+    private LogOperations() {}
 
     /// Returns the note of a write.
     static Note note(dev.longboat.proto.v1.Note wire) {
@@ -46,20 +36,16 @@ final class LogOperations {
         return wire.getOpens() ? note.opening() : note;
     }
 
-    void log(LogRequest request, Responder responder) {
-        looks.read(responder, () -> {
-            LogPage page = responder
-                    .store()
-                    .log(new LogQuery(
-                            request.hasRange() ? Keys.range(request.getRange()) : Keys.prefix(request.getPrefix()),
-                            Numbers.notNegative("before", request.getBefore()),
-                            Numbers.notNegative("revision", request.getRevision()),
-                            (int) Numbers.notNegative("limit", request.getLimit())));
-            LogResponse.Builder response = LogResponse.newBuilder();
-            page.entries().forEach(entry -> response.addEntries(message(entry)));
-            page.next().ifPresent(next -> response.setNextBefore(next.before()).setNextRevision(next.revision()));
-            responder.answer(Reply.of(response.build()));
-        });
+    static Reply log(LogRequest request, GuardedStore store) {
+        LogPage page = store.log(new LogQuery(
+                request.hasRange() ? Keys.range(request.getRange()) : Keys.prefix(request.getPrefix()),
+                Numbers.notNegative("before", request.getBefore()),
+                Numbers.notNegative("revision", request.getRevision()),
+                (int) Numbers.notNegative("limit", request.getLimit())));
+        LogResponse.Builder response = LogResponse.newBuilder();
+        page.entries().forEach(entry -> response.addEntries(message(entry)));
+        page.next().ifPresent(next -> response.setNextBefore(next.before()).setNextRevision(next.revision()));
+        return Reply.of(response);
     }
 
     private static LogResponse.Entry.Builder message(LogEntry entry) {
@@ -81,46 +67,33 @@ final class LogOperations {
         return wire;
     }
 
-    void diff(DiffRequest request, Responder responder) {
-        looks.read(responder, () -> {
-            DiffQuery query = new DiffQuery(
-                    request.hasRange() ? Keys.range(request.getRange()) : Keys.prefix(request.getPrefix()),
-                    request.getFromRevision(),
-                    request.getToRevision(),
-                    request.getChange(),
-                    request.getLimit());
-            DiffPage page = responder
-                    .store()
-                    .diff(
-                            request.getFrom().isEmpty()
-                                    ? query
-                                    : query.startingAt(Keys.of(request.getFrom()), query.to()));
-            DiffResponse.Builder response = DiffResponse.newBuilder().setRevision(page.revision());
-            Optional<byte[]> next = page.next().map(rest -> rest.keys().first());
-            PageBudget budget = new PageBudget(2L * Key.BYTES_MAX);
-            for (Difference difference : page.differences()) {
-                DiffResponse.Item.Builder item = DiffResponse.Item.newBuilder();
-                difference.before().ifPresent(pair -> item.setBefore(RevertOperations.message(pair)));
-                difference.after().ifPresent(pair -> item.setAfter(RevertOperations.message(pair)));
-                if (!budget.tryAdd(item.build())) {
-                    next = Optional.of(difference.key().bytes());
-                    break;
-                }
-                response.addItems(item);
+    static Reply diff(DiffRequest request, GuardedStore store) {
+        DiffQuery query = new DiffQuery(
+                request.hasRange() ? Keys.range(request.getRange()) : Keys.prefix(request.getPrefix()),
+                request.getFromRevision(),
+                request.getToRevision(),
+                request.getChange(),
+                request.getLimit());
+        DiffPage page = store.diff(
+                request.getFrom().isEmpty() ? query : query.startingAt(Keys.of(request.getFrom()), query.to()));
+        DiffResponse.Builder response = DiffResponse.newBuilder().setRevision(page.revision());
+        Optional<byte[]> next = page.next().map(rest -> rest.keys().first());
+        PageBudget budget = new PageBudget(2L * Key.BYTES_MAX);
+        for (Difference difference : page.differences()) {
+            DiffResponse.Item.Builder item = DiffResponse.Item.newBuilder();
+            difference.before().ifPresent(pair -> item.setBefore(RevertOperations.message(pair)));
+            difference.after().ifPresent(pair -> item.setAfter(RevertOperations.message(pair)));
+            if (!budget.tryAdd(item.build())) {
+                next = Optional.of(difference.key().bytes());
+                break;
             }
-            next.map(ByteString::copyFrom).ifPresent(response::setNext);
-            responder.answer(Reply.of(response.build()));
-        });
+            response.addItems(item);
+        }
+        next.map(ByteString::copyFrom).ifPresent(response::setNext);
+        return Reply.of(response);
     }
 
-    void eraseMessage(EraseMessageRequest request, Responder responder) {
-        readers.write(responder, () -> {
-            boolean isErased = responder.store().eraseMessage(request.getChange());
-            Writing.tell(
-                    responder,
-                    () -> responder.done(Reply.of(EraseMessageResponse.newBuilder()
-                            .setErased(isErased)
-                            .build())));
-        });
+    static Reply eraseMessage(EraseMessageRequest request, GuardedStore store) {
+        return Reply.of(EraseMessageResponse.newBuilder().setErased(store.eraseMessage(request.getChange())));
     }
 }

@@ -4,14 +4,12 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Responder;
 
 /// The operations that calls and sessions share. Immutable.
-record NativeOperations(
-        PointOperations points, TransactOperation transactions, StatOperation statistics, HistoryOperations history) {
+record NativeOperations(PointOperations points, TransactOperation transactions, StatOperation statistics) {
     static NativeOperations of(CallResources resources) {
         return new NativeOperations(
                 new PointOperations(resources, WriteMode.COMMIT),
                 new TransactOperation(resources, WriteMode.COMMIT),
-                new StatOperation(resources),
-                new HistoryOperations(resources));
+                new StatOperation(resources));
     }
 
     /// Starts the operation that an item of a session asks for.

@@ -2,7 +2,6 @@ package dev.longboat.grpc.server;
 
 import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.Key;
-import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
@@ -14,16 +13,13 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Limits;
-import dev.longboat.calls.Numbers;
 import dev.longboat.calls.Reading;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
 import dev.longboat.grpc.method.Views;
 import dev.longboat.proto.v1.DeleteRequest;
-import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.GetRequest;
-import dev.longboat.proto.v1.SetResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -46,33 +42,20 @@ final class PointOperations {
                 responder,
                 command.writeId(),
                 () -> {
-                    Transaction set = Transaction.of(LeaseOperations.put(
-                                    responder.store(),
-                                    Keys.of(command.key()),
-                                    NewValue.of(command.value()),
-                                    command.lease(),
-                                    command.ttlMs()))
-                            .noting(LogOperations.note(command.note()));
+                    Key key = Keys.of(command.key());
+                    NewValue value = NewValue.of(command.value());
+                    Operation put =
+                            LeaseOperations.put(responder.store(), key, value, command.lease(), command.ttlMs());
+                    Transaction set = Transaction.of(put).noting(LogOperations.note(command.note()));
                     return command.returnPrevious() ? set.keepingPrevious() : set;
                 },
                 commit -> {
                     statistics.sets().increment();
                     OperationResult.Put put =
                             (OperationResult.Put) commit.results().getFirst();
-                    answer(
-                            responder,
-                            command.returnPrevious() ? put.previous() : Optional.empty(),
-                            previous -> written(put, previous));
+                    Optional<KeyValue> previous = command.returnPrevious() ? put.previous() : Optional.empty();
+                    answer(responder, previous, replies -> Replies.written(put, replies));
                 });
-    }
-
-    private static Reply written(OperationResult.Put put, List<Reply> previous) {
-        return Replies.with(
-                SetResponse.newBuilder()
-                        .setWritten(Replies.version(put.written()))
-                        .build(),
-                SetResponse.PREVIOUS_FIELD_NUMBER,
-                previous);
     }
 
     void delete(DeleteRequest request, Responder responder) {
@@ -80,7 +63,7 @@ final class PointOperations {
                 responder,
                 request.getWriteId(),
                 () -> {
-                    Transaction delete = Transaction.of(new Operation.Delete(KeyRange.only(Keys.of(request.getKey()))))
+                    Transaction delete = Transaction.of(new Operation.Delete(Keys.only(request.getKey())))
                             .noting(LogOperations.note(request.getNote()));
                     return request.getReturnPrevious() ? delete.keepingPrevious() : delete;
                 },
@@ -92,13 +75,7 @@ final class PointOperations {
                     answer(
                             responder,
                             request.getReturnPrevious() ? previous : Optional.empty(),
-                            replies -> Replies.with(
-                                    DeleteResponse.newBuilder()
-                                            .setDeleted(previous.isPresent())
-                                            .setRevision(commit.storeRevision())
-                                            .build(),
-                                    DeleteResponse.PREVIOUS_FIELD_NUMBER,
-                                    replies));
+                            replies -> Replies.deleted(previous.isPresent(), commit, replies));
                 });
     }
 
@@ -125,10 +102,7 @@ final class PointOperations {
     void get(GetRequest request, Responder responder) {
         Key key = Keys.of(request.getKey());
         View view = Views.of(request.getView());
-        long inlineBytesMax = request.hasInlineBytesMax()
-                ? Math.min(
-                        Numbers.notNegative("inline_bytes_max", request.getInlineBytesMax()), Limits.INLINE_BYTES_MAX)
-                : Limits.INLINE_BYTES_MAX;
+        long inlineBytesMax = Replies.inlineBytesMax(request);
         Lookup lookup = responder.store().tryGet(key, view, responder.freshness());
         answer(lookup, key, view, request.getKeysOnly(), inlineBytesMax, responder);
     }

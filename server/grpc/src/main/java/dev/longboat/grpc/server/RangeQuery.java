@@ -1,8 +1,10 @@
 package dev.longboat.grpc.server;
 
+import dev.longboat.access.GuardedSnapshot;
+import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
+import dev.longboat.api.Order;
 import dev.longboat.api.View;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
@@ -44,8 +46,16 @@ public record RangeQuery(
                 request.hasInlineBytesMax() ? Math.min(inlineBytesMax, Integer.MAX_VALUE) : Limits.INLINE_BYTES_MAX);
     }
 
+    Order order() {
+        return reverse ? Order.DESCENDING : Order.ASCENDING;
+    }
+
+    /// Returns a cursor that reads values ahead if they are wanted.
+    KeyCursor cursor(GuardedSnapshot snapshot) {
+        return keysOnly ? snapshot.keys(keys, order()) : snapshot.range(keys, order());
+    }
+
     static RefusedException selectorMissing() {
-        return new RefusedException(
-                Failure.of(ErrorReason.SELECTOR_MISSING, "the request has neither a prefix nor a range"));
+        return new RefusedException(ErrorReason.SELECTOR_MISSING, "the request has neither a prefix nor a range");
     }
 }

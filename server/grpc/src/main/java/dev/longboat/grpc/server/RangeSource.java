@@ -6,36 +6,31 @@ import dev.longboat.api.CorruptionException;
 import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
-import dev.longboat.api.Order;
 import dev.longboat.api.RevisionException;
 import dev.longboat.api.internal.PartialCount;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Reply;
 import dev.longboat.grpc.method.ReplySource;
+import dev.longboat.grpc.method.Scan;
 import dev.longboat.grpc.method.ValueBytes;
 import dev.longboat.proto.v1.RangeChunk;
 import dev.longboat.proto.v1.RangeEnd;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// Makes the answer to a range, all at one revision, in chunks of about 256 KiB. A value that does
 /// not fit into the rest of a chunk continues in the next ones. Confined to one thread at a time.
-public final class RangeSource implements ReplySource {
+public final class RangeSource extends Scan implements ReplySource {
     /// The bytes that a pair may need besides its key and value.
     private static final int PAIR_OVERHEAD_BYTES = 128;
 
     /// The number of keys that a count may read in one turn.
     private static final int COUNTED_KEYS = 10_000;
 
-    private final GuardedStore store;
     private final RangeQuery query;
     private final Runnable signal;
     private final Runnable whenWhole;
-
-    private volatile @Nullable GuardedSnapshot snapshot;
-    private @Nullable KeyCursor cursor;
 
     /// The rest of the value that the last chunk could not hold.
     private Optional<ValueBytes> rest = Optional.empty();
@@ -49,7 +44,7 @@ public final class RangeSource implements ReplySource {
     /// @param signal to be called when the source can continue
     /// @param whenWhole runs when the last message of the answer has been made
     public RangeSource(GuardedStore store, RangeQuery query, Runnable signal, Runnable whenWhole) {
-        this.store = store;
+        super(() -> store.snapshot(query.view()), query::cursor);
         this.query = query;
         this.uncounted = query.keys();
         this.signal = signal;
@@ -61,21 +56,7 @@ public final class RangeSource implements ReplySource {
         if (ended) {
             return Optional.empty();
         }
-        GuardedSnapshot pinned = snapshot;
-        if (pinned == null) {
-            pinned = store.snapshot(query.view());
-            snapshot = pinned;
-        }
-        if (query.countOnly()) {
-            return counted(pinned);
-        }
-        KeyCursor pairs = cursor;
-        if (pairs == null) {
-            Order order = query.reverse() ? Order.DESCENDING : Order.ASCENDING;
-            pairs = query.keysOnly() ? pinned.keys(query.keys(), order) : pinned.range(query.keys(), order);
-            cursor = pairs;
-        }
-        return Optional.of(chunk(pinned, pairs));
+        return query.countOnly() ? counted(snapshot()) : Optional.of(chunk(snapshot(), cursor()));
     }
 
     /// Counts some more keys. Other calls have a turn before the next ones.
@@ -154,9 +135,8 @@ public final class RangeSource implements ReplySource {
         }
         ValueBytes bytes = new ValueBytes(pair.value());
         rest = Optional.of(bytes);
-        Reply.Fields head = new Reply.Fields(dev.longboat.proto.v1.KeyValue.newBuilder()
-                .setVersion(Replies.version(pair.version()))
-                .build());
+        Reply.Fields head = new Reply.Fields(
+                dev.longboat.proto.v1.KeyValue.newBuilder().setVersion(Replies.version(pair.version())));
         return free == 0
                 ? Reply.of(head)
                 : Reply.of(head, take(bytes, dev.longboat.proto.v1.KeyValue.VALUE_FIELD_NUMBER, free));
@@ -172,20 +152,17 @@ public final class RangeSource implements ReplySource {
 
     @Override
     public int heldBytes() {
-        return rest.map(ValueBytes::heldBytes).orElse(0) + (cursor == null ? 0 : cursor.bytesAhead());
+        return rest.map(ValueBytes::heldBytes).orElse(0) + super.heldBytes();
     }
 
     @Override
     public void release() {
         rest.ifPresent(ValueBytes::release);
-        if (cursor != null) {
-            cursor.dropAhead();
-        }
+        super.release();
     }
 
     private static Reply.Part revision(GuardedSnapshot pinned) {
-        return new Reply.Fields(
-                RangeChunk.newBuilder().setRevision(pinned.revision()).build());
+        return new Reply.Fields(RangeChunk.newBuilder().setRevision(pinned.revision()));
     }
 
     private Reply.Part end(GuardedSnapshot pinned, boolean more) {
@@ -195,22 +172,13 @@ public final class RangeSource implements ReplySource {
                 .setEnd(RangeEnd.newBuilder()
                         .setRevision(pinned.revision())
                         .setCount(count)
-                        .setMore(more))
-                .build());
-    }
-
-    @Override
-    public boolean isInTheWay() {
-        GuardedSnapshot held = snapshot;
-        return held != null && held.isInTheWay();
+                        .setMore(more)));
     }
 
     @Override
     public void close() {
         ended = true;
-        try (GuardedSnapshot _ = snapshot;
-                KeyCursor _ = cursor) {
-            rest = Optional.empty();
-        }
+        rest = Optional.empty();
+        super.close();
     }
 }

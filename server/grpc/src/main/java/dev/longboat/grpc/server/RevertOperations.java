@@ -1,6 +1,7 @@
 package dev.longboat.grpc.server;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.MessageLite;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.CompressionException;
@@ -18,17 +19,14 @@ import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
 import dev.longboat.api.internal.Batch;
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Numbers;
 import dev.longboat.calls.OneByOne;
 import dev.longboat.calls.PageBudget;
 import dev.longboat.calls.ReaderPool;
-import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.calls.Writing;
-import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.KeyValue;
 import dev.longboat.proto.v1.LeftAlone;
 import dev.longboat.proto.v1.RevertItem;
@@ -72,12 +70,16 @@ final class RevertOperations {
         Revert revert = wish(request, responder.store());
         RevertPreview preview = Previews.ofRevert(responder.store(), revert, limit);
         RevertResponse.Builder response = response(preview.counts(), revert);
-        PageBudget budget = new PageBudget(response.build().getSerializedSize());
-        preview.items().stream()
+        responder.answer(Reply.of(response.addAllItems(fitting(preview.items(), response.build()))));
+    }
+
+    /// Returns as many items as fit into a response beside what it has.
+    private static List<RevertItem> fitting(List<RevertPreview.Item> items, MessageLite response) {
+        PageBudget budget = new PageBudget(response.getSerializedSize());
+        return items.stream()
                 .map(RevertOperations::message)
                 .takeWhile(budget::tryAdd)
-                .forEach(response::addItems);
-        responder.answer(Reply.of(response.build()));
+                .toList();
     }
 
     private static void carryOut(RevertRequest request, Responder responder) {
@@ -88,23 +90,18 @@ final class RevertOperations {
             Batch<Reverted> batch =
                     responder.store().undos().batch(revert, new Batch.Start(note, request.getContinues()));
             response = response(batch.done(), revert).setChange(batch.change());
-            batch.next().ifPresent(next -> response.setNext(ByteString.copyFrom(next.bytes())));
+            batch.next().ifPresent(next -> response.setNext(Keys.bytes(next)));
         } else {
             response = response(responder.store().noting(note).revert(revert), revert);
         }
-        Writing.tell(responder, () -> responder.done(Reply.of(response.build())));
+        Writing.tell(responder, () -> responder.done(Reply.of(response)));
     }
 
     /// Returns the prefixes that a request leaves out.
     static List<Key> skipped(List<ByteString> prefixes) {
         if (prefixes.size() > SKIPPED_MAX) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.NUMBER_OUT_OF_RANGE,
-                    "at most " + SKIPPED_MAX + " prefixes can be left out",
-                    "field",
-                    "skip_prefixes",
-                    "value",
-                    prefixes.size()));
+            throw Numbers.outOfRange(
+                    "skip_prefixes", prefixes.size(), "at most " + SKIPPED_MAX + " prefixes can be left out");
         }
         return prefixes.stream().map(Keys::of).toList();
     }
@@ -122,7 +119,7 @@ final class RevertOperations {
 
     private static KeyRange keys(RevertRequest request) {
         KeyRange selected = switch (request.getSelectorCase()) {
-            case KEY -> KeyRange.only(Keys.of(request.getKey()));
+            case KEY -> Keys.only(request.getKey());
             case PREFIX -> Keys.prefix(request.getPrefix());
             case RANGE -> Keys.range(request.getRange());
             case SELECTOR_NOT_SET -> null;
@@ -146,8 +143,7 @@ final class RevertOperations {
     /// @param rule what is said before the revision when there is none of this number
     private static long fromOne(String rule, long revision) {
         if (revision < 1) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.NUMBER_OUT_OF_RANGE, rule + revision, "field", "revision", "value", revision));
+            throw Numbers.outOfRange("revision", revision, rule + revision);
         }
         return revision;
     }
@@ -174,7 +170,7 @@ final class RevertOperations {
                 .setExpired(left.expired());
         left.named()
                 .forEach(key -> wire.addNamedBuilder()
-                        .setKey(ByteString.copyFrom(key.key().bytes()))
+                        .setKey(Keys.bytes(key.key()))
                         .setReason(LeftAlone.Reason.valueOf(key.reason().name()))
                         .setRevision(key.revision())
                         .setAuthor(key.author()));
@@ -207,14 +203,9 @@ final class RevertOperations {
         turns.write(responder, () -> {
             long revision = fromOne("an undo takes back a revision from 1, not ", request.getRevision());
             Undo undo = request.getSkipConflicts() ? Undo.of(revision).skippingConflicts() : Undo.of(revision);
-            Undone undone = responder
-                    .store()
-                    .noting(LogOperations.note(request.getNote()))
-                    .undos()
-                    .run(undo);
-            Writing.tell(
-                    responder,
-                    () -> responder.done(Reply.of(undoResponse(undone).build())));
+            GuardedStore store = responder.store().noting(LogOperations.note(request.getNote()));
+            Undone undone = store.undos().run(undo);
+            Writing.tell(responder, () -> responder.done(Reply.of(undoResponse(undone))));
         });
     }
 
@@ -228,8 +219,8 @@ final class RevertOperations {
             Batch<Undone> batch = responder.store().undos().batch(undoOf(request), start);
             UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder()
                     .setUndone(undoResponse(batch.done()).setChange(batch.change()));
-            batch.next().ifPresent(next -> response.setNext(ByteString.copyFrom(next.bytes())));
-            Writing.tell(responder, () -> responder.done(Reply.of(response.build())));
+            batch.next().ifPresent(next -> response.setNext(Keys.bytes(next)));
+            Writing.tell(responder, () -> responder.done(Reply.of(response)));
         });
     }
 
@@ -237,12 +228,7 @@ final class RevertOperations {
         int limit = (int) Math.min(Numbers.notNegative("items_limit", request.getItemsLimit()), ITEMS_MAX);
         UndoPreview preview = Previews.ofUndo(responder.store(), undoOf(request), limit);
         UndoBatchResponse.Builder response = UndoBatchResponse.newBuilder().setUndone(undoResponse(preview.counts()));
-        PageBudget budget = new PageBudget(response.build().getSerializedSize());
-        preview.items().stream()
-                .map(RevertOperations::message)
-                .takeWhile(budget::tryAdd)
-                .forEach(response::addItems);
-        responder.answer(Reply.of(response.build()));
+        responder.answer(Reply.of(response.addAllItems(fitting(preview.items(), response.build()))));
     }
 
     private static Undo undoOf(UndoBatchRequest request) {

@@ -40,19 +40,14 @@ record SessionItem(long id, Request request, long timeoutMs, boolean cancel, Str
 
     /// The operation that the request asks for.
     sealed interface Request {
-        /// A set.
         record Set(SetCommand command) implements Request {}
 
-        /// A get.
         record Get(GetRequest get) implements Request {}
 
-        /// A delete.
         record Delete(DeleteRequest delete) implements Request {}
 
-        /// A transaction.
         record Transact(Transaction transaction) implements Request {}
 
-        /// A request for statistics.
         record Stat() implements Request {}
 
         /// No operation, or one that this server does not know.

@@ -474,10 +474,8 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                 if (!multiplexed || valueBytes <= MULTIPLEXED_VALUE_BYTES_MAX) {
                     return false;
                 }
-                Reply declined = Reply.of(SessionResponse.newBuilder()
-                        .setId(item.id())
-                        .setDeclined(true)
-                        .build());
+                Reply declined =
+                        Reply.of(SessionResponse.newBuilder().setId(item.id()).setDeclined(true));
                 budget.take(declined.bytes());
                 queue(declined, SessionMethod::nothing, SlowCalls.Outcome.FAILED);
                 return true;
@@ -538,11 +536,8 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
                     resources.statistics().errors().increment();
                 }
                 timer.stop(failure.code());
-                Reply error = Reply.of(
-                        head(),
-                        new Reply.Nested(
-                                SessionResponse.ERROR_FIELD_NUMBER,
-                                Reply.of(DamagedReads.details(resources.membership(), failure))));
+                Reply details = Reply.of(DamagedReads.details(resources.membership(), failure));
+                Reply error = Reply.of(head(), new Reply.Nested(SessionResponse.ERROR_FIELD_NUMBER, details));
                 budget.take(error.bytes());
                 queue(error, SessionMethod::nothing, SlowCalls.Outcome.FAILED);
             }
@@ -564,8 +559,7 @@ final class SessionMethod implements ServerCallHandler<Received<SessionItem>, Re
             }
 
             private Reply.Part head() {
-                return new Reply.Fields(
-                        SessionResponse.newBuilder().setId(item.id()).build());
+                return new Reply.Fields(SessionResponse.newBuilder().setId(item.id()));
             }
 
             /// Queues the answer, whose bytes have been taken, and gives back those of the request.

@@ -1,5 +1,7 @@
 package dev.longboat.grpc.server;
 
+import dev.longboat.api.Commit;
+import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Note;
 import dev.longboat.api.Operation;
@@ -20,7 +22,6 @@ import dev.longboat.grpc.method.Admission;
 import dev.longboat.grpc.method.CallMeter;
 import dev.longboat.grpc.method.Received;
 import dev.longboat.proto.v1.ErrorReason;
-import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.SetStreamHead;
 import dev.longboat.proto.v1.WriteId;
 import io.grpc.Metadata;
@@ -28,6 +29,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -125,14 +127,11 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
             }
             Numbers.notNegative("total_bytes", first.getTotalBytes());
             note = LogOperations.note(first.getNote());
+            Key key = Keys.of(first.getKey());
             asked = LeaseOperations.put(
-                    admission.store(),
-                    Keys.of(first.getKey()),
-                    NewValue.of(new byte[0]),
-                    first.getLease(),
-                    first.getTtlMs());
+                    admission.store(), key, NewValue.of(new byte[0]), first.getLease(), first.getTtlMs());
             LeaseOperations.requireLease(admission.store(), asked);
-            hold((long) first.getSerializedSize() + asked.key().size());
+            hold((long) first.getSerializedSize() + key.size());
             head = first;
         }
 
@@ -153,14 +152,9 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
                 throw outOfOrder("a chunk before the head");
             }
             if (bytes.length > Limits.UPLOAD_CHUNK_BYTES_MAX) {
-                throw new RefusedException(Failure.of(
-                        ErrorReason.CHUNK_TOO_LARGE,
-                        "the chunk has " + bytes.length + " bytes, at most " + Limits.UPLOAD_CHUNK_BYTES_MAX
-                                + " are allowed",
-                        "bytes",
-                        bytes.length,
-                        "bytes_max",
-                        Limits.UPLOAD_CHUNK_BYTES_MAX));
+                String found = "the chunk has " + bytes.length + " bytes";
+                throw new RefusedException(Failure.tooLong(
+                        ErrorReason.CHUNK_TOO_LARGE, found, bytes.length, Limits.UPLOAD_CHUNK_BYTES_MAX, ""));
             }
             bytesTotal += bytes.length;
             if (head.hasTotalBytes() && bytesTotal > head.getTotalBytes()) {
@@ -277,19 +271,10 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
             Operation whole = new Operation.Put(put.key(), value, put.lease(), put.ttlMillis());
             var _ = WriteMode.COMMIT
                     .begin(admission.store(), Transaction.of(whole).noting(note), budget.caller(), writeId)
-                    .whenComplete((commit, thrown) -> {
-                        if (thrown != null) {
-                            committed(Optional.empty(), thrown);
-                        } else {
-                            committed(
-                                    Optional.of((OperationResult.Put)
-                                            commit.results().getFirst()),
-                                    null);
-                        }
-                    });
+                    .whenComplete(this::committed);
         }
 
-        private synchronized void committed(Optional<OperationResult.Put> put, @Nullable Throwable thrown) {
+        private synchronized void committed(Commit commit, @Nullable Throwable thrown) {
             committing = false;
             if (ended) {
                 letGo(bytesHeld - bytesInFlight);
@@ -304,9 +289,8 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
             }
             end();
             call.sendHeaders(new Metadata());
-            call.sendMessage(Reply.of(SetResponse.newBuilder()
-                    .setWritten(Replies.version(put.orElseThrow().written()))
-                    .build()));
+            call.sendMessage(
+                    Replies.written((OperationResult.Put) commit.results().getFirst(), List.of()));
             call.close(Status.OK, new Metadata());
         }
 
@@ -367,17 +351,13 @@ final class SetStreamMethod implements ServerCallHandler<Received<UploadPart>, R
         }
 
         private RefusedException lengthMismatch(long totalBytes) {
-            return new RefusedException(Failure.of(
-                    ErrorReason.LENGTH_MISMATCH,
-                    "the stream has " + bytesTotal + " bytes, its head said " + totalBytes,
-                    "bytes",
-                    bytesTotal,
-                    "total_bytes",
-                    totalBytes));
+            String message = "the stream has " + bytesTotal + " bytes, its head said " + totalBytes;
+            return new RefusedException(
+                    ErrorReason.LENGTH_MISMATCH, message, "bytes", bytesTotal, "total_bytes", totalBytes);
         }
 
         private static RefusedException outOfOrder(String what) {
-            return new RefusedException(Failure.of(ErrorReason.STREAM_OUT_OF_ORDER, what));
+            return new RefusedException(ErrorReason.STREAM_OUT_OF_ORDER, what);
         }
     }
 }

@@ -1,9 +1,9 @@
 package dev.longboat.grpc.server;
 
-import static dev.longboat.grpc.method.ReceivedMarshaller.received;
+import static dev.longboat.grpc.method.UnaryMethod.Handler.reading;
+import static dev.longboat.grpc.method.UnaryMethod.Handler.writing;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.KeyOrigin;
 import dev.longboat.access.Principal;
@@ -19,9 +19,9 @@ import dev.longboat.calls.Numbers;
 import dev.longboat.calls.OneByOne;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
+import dev.longboat.calls.Responder;
 import dev.longboat.grpc.method.ServiceAssembly;
 import dev.longboat.grpc.method.UnaryMethod;
-import dev.longboat.proto.v1.BringBackRequest;
 import dev.longboat.proto.v1.ConflictsRequest;
 import dev.longboat.proto.v1.ConflictsResponse;
 import dev.longboat.proto.v1.DescribeKeyRequest;
@@ -30,9 +30,7 @@ import dev.longboat.proto.v1.Rival;
 import dev.longboat.proto.v1.SiteChange;
 import dev.longboat.proto.v1.SiteChanged;
 import dev.longboat.proto.v1.SiteInvitation;
-import dev.longboat.proto.v1.SiteInviteRequest;
 import dev.longboat.proto.v1.SiteStatus;
-import dev.longboat.proto.v1.SiteStatusRequest;
 import dev.longboat.proto.v1.SitesGrpc;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -68,54 +66,29 @@ public final class SitesService implements BindableService {
         return new ServiceAssembly(SitesGrpc.getServiceDescriptor())
                 .method(
                         SitesGrpc.getStatusMethod(),
-                        received(SiteStatusRequest.parser()),
-                        UnaryMethod.forObservers(
-                                resources,
-                                (_, responder) -> resources
-                                        .readers()
-                                        .readConfirmed(
-                                                responder,
-                                                () -> responder.answer(Reply.of(status(responder.store()))))))
-                .method(
-                        SitesGrpc.getInviteMethod(),
-                        received(SiteInviteRequest.parser()),
-                        this.<SiteInviteRequest>writing((store, _) -> invitation(store)))
-                .method(
-                        SitesGrpc.getChangeMethod(),
-                        received(SiteChange.parser()),
-                        this.<SiteChange>writing((store, change) -> change(store.principal(), change)))
+                        UnaryMethod.forObservers(resources, (_, responder) -> tellStatus(responder)))
+                .method(SitesGrpc.getInviteMethod(), inTurn((_, store) -> invitation(store)))
+                .method(SitesGrpc.getChangeMethod(), inTurn((change, store) -> change(store.principal(), change)))
                 .method(
                         SitesGrpc.getConflictsMethod(),
-                        received(ConflictsRequest.parser()),
                         new UnaryMethod<>(
-                                resources,
-                                (request, responder) -> turns.read(
-                                        responder,
-                                        () -> responder.answer(Reply.of(conflicts(responder.store(), request))))))
+                                resources, reading(turns, (request, store) -> Reply.of(conflicts(store, request)))))
                 .method(
                         SitesGrpc.getDescribeMethod(),
-                        received(DescribeKeyRequest.parser()),
-                        new UnaryMethod<>(
-                                resources,
-                                (request, responder) -> resources
-                                        .readers()
-                                        .read(
-                                                responder,
-                                                () -> responder.answer(
-                                                        Reply.of(description(responder.store(), request))))))
+                        new UnaryMethod<>(resources, reading(resources.readers(), SitesService::description)))
                 .method(
                         SitesGrpc.getBringBackMethod(),
-                        received(BringBackRequest.parser()),
-                        this.<BringBackRequest>writing(
-                                (store, request) -> ConflictResolution.bringBack(store, request, OptionalLong.empty())))
+                        inTurn((request, store) ->
+                                Reply.of(ConflictResolution.bringBack(store, request, OptionalLong.empty()))))
                 .build();
     }
 
-    private <Q> UnaryMethod<Q> writing(BiFunction<GuardedStore, Q, Message> write) {
-        return new UnaryMethod<>(
-                resources,
-                (request, responder) -> turns.write(
-                        responder, () -> responder.done(Reply.of(write.apply(responder.store(), request)))));
+    private <Q> UnaryMethod<Q> inTurn(BiFunction<Q, GuardedStore, Reply> write) {
+        return new UnaryMethod<>(resources, writing(turns, write));
+    }
+
+    private void tellStatus(Responder responder) {
+        resources.readers().readConfirmed(responder, () -> responder.answer(Reply.of(status(responder.store()))));
     }
 
     /// Tells how the site is. May block on disk.
@@ -124,7 +97,7 @@ public final class SitesService implements BindableService {
         return resources.sites().status();
     }
 
-    private static KeyDescription description(GuardedStore store, DescribeKeyRequest request) {
+    private static Reply description(DescribeKeyRequest request, GuardedStore store) {
         store.requireAnyRight();
         KeyOrigin origin = store.origin(Keys.of(request.getKey()));
         KeyDescription.Builder answer = KeyDescription.newBuilder().setShared(origin.isShared());
@@ -141,28 +114,26 @@ public final class SitesService implements BindableService {
                 .forEach(it -> answer.addEndsMs(store.endElsewhere(Keys.of(it.getKey()), it.getRevision())
                         .map(Instant::toEpochMilli)
                         .orElse(0L)));
-        return answer.build();
+        return Reply.of(answer);
     }
 
-    private SiteInvitation invitation(GuardedStore store) {
+    private Reply invitation(GuardedStore store) {
         store.requireReadingAll();
-        return SiteInvitation.newBuilder()
-                .setIntroduction(resources.sites().introduction())
-                .build();
+        return Reply.of(
+                SiteInvitation.newBuilder().setIntroduction(resources.sites().introduction()));
     }
 
-    private SiteChanged change(Principal by, SiteChange change) {
+    private Reply change(Principal by, SiteChange change) {
         resources.access().requireAdmin(by, "change the sites");
         String done = resources.sites().change(change, by.name());
         resources.access().noteSiteChange(by, done);
-        return SiteChanged.newBuilder().setMessage(done).build();
+        return Reply.of(SiteChanged.newBuilder().setMessage(done));
     }
 
     /// Lists conflicts. May block on disk.
     public static ConflictsResponse conflicts(GuardedStore store, ConflictsRequest request) {
-        long asked = Numbers.notNegative("limit", request.getLimit());
-        long limit = asked == 0 ? CONFLICTS_DEFAULT : Math.min(asked, CONFLICTS_MAX);
-        KeyRange keys = request.hasKey() ? KeyRange.only(Keys.of(request.getKey())) : Keys.prefix(request.getPrefix());
+        int limit = Numbers.limit(request.getLimit(), CONFLICTS_DEFAULT, CONFLICTS_MAX);
+        KeyRange keys = request.hasKey() ? Keys.only(request.getKey()) : Keys.prefix(request.getPrefix());
         ConflictsResponse.Builder answer = ConflictsResponse.newBuilder();
         AtomicLong bytes = new AtomicLong();
         store.conflicts(keys, conflict -> {
@@ -180,7 +151,7 @@ public final class SitesService implements BindableService {
 
     private static dev.longboat.proto.v1.Conflict message(Conflict conflict) {
         return dev.longboat.proto.v1.Conflict.newBuilder()
-                .setKey(ByteString.copyFrom(conflict.key().bytes()))
+                .setKey(Keys.bytes(conflict.key()))
                 .setOrdinal(conflict.ordinal())
                 .setReplaced(conflict.isReplaced())
                 .addAllRivals(conflict.rivals().stream()

@@ -1,12 +1,10 @@
 package dev.longboat.grpc.server;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.MessageLite;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.Key;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.internal.Activity;
-import dev.longboat.calls.CallResources;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Numbers;
 import dev.longboat.calls.PageBudget;
@@ -30,57 +28,38 @@ import dev.longboat.survey.Survey;
 import dev.longboat.survey.Timeline;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
-/// Carries out Folders on the reader pool, and Timeline and LargeChanges one after the other,
-/// because they may read many rows. Safe for concurrent use.
+/// Carries out Folders, Timeline and LargeChanges. The last two may read many rows, so they are to
+/// run one after the other. Holds no state.
 final class SurveyOperations {
     private static final int PARTS_USUAL = 100;
     private static final int CHANGES_USUAL = 100;
     private static final int PAGE_MAX = 1000;
     private static final long NEXT_BYTES_MAX = PageBudget.fieldBytes(Key.BYTES_MAX);
 
-    private final ReaderPool readers;
-    private final ReaderPool turns;
+    private SurveyOperations() {}
 
-    /// @param turns for work that takes long and changes nothing
-    SurveyOperations(CallResources resources, ReaderPool turns) {
-        this.readers = resources.readers();
-        this.turns = turns;
-    }
-
-    private static void read(ReaderPool readers, Responder responder, Supplier<MessageLite> answer) {
-        readers.read(responder, () -> responder.answer(Reply.of(answer.get())));
-    }
-
-    void timeline(TimelineRequest request, Responder responder) {
-        read(turns, responder, () -> activity(request, new Timeline(responder.store())));
-    }
-
-    private static TimelineResponse activity(TimelineRequest request, Timeline timeline) {
+    static Reply timeline(TimelineRequest request, GuardedStore store) {
         KeyRange keys = switch (request.getSelectorCase()) {
-            case KEY -> KeyRange.only(Keys.of(request.getKey()));
+            case KEY -> Keys.only(request.getKey());
             case PREFIX -> Keys.prefix(request.getPrefix());
             case RANGE -> Keys.range(request.getRange());
             case SELECTOR_NOT_SET -> KeyRange.all();
         };
         int parts = request.getParts() == 0 ? PARTS_USUAL : request.getParts();
-        Activity activity = timeline.activity(keys, request.getFromMs(), request.getToMs(), parts);
+        Activity activity = new Timeline(store).activity(keys, request.getFromMs(), request.getToMs(), parts);
         TimelineResponse.Builder response = TimelineResponse.newBuilder().setEstimated(!activity.isExact());
         activity.parts()
-                .forEach(part -> response.addParts(
-                        TimelineResponse.Part.newBuilder().setPuts(part.puts()).setDeletes(part.deletes())));
-        return response.addAllLarge(messages(activity.large())).build();
+                .forEach(part -> response.addPartsBuilder().setPuts(part.puts()).setDeletes(part.deletes()));
+        return Reply.of(response.addAllLarge(messages(activity.large())));
     }
 
-    void largeChanges(LargeChangesRequest request, Responder responder) {
+    static void largeChanges(LargeChangesRequest request, Responder responder, ReaderPool turns) {
         int limit = Numbers.limit(request.getLimit(), CHANGES_USUAL, PAGE_MAX);
-        read(
-                turns,
-                responder,
-                () -> LargeChangesResponse.newBuilder()
-                        .addAllChanges(messages(new Timeline(responder.store()).largest(limit)))
-                        .build());
+        turns.read(responder, () -> {
+            List<LargeChange> changes = messages(new Timeline(responder.store()).largest(limit));
+            responder.answer(Reply.of(LargeChangesResponse.newBuilder().addAllChanges(changes)));
+        });
     }
 
     private static List<LargeChange> messages(List<dev.longboat.api.internal.LargeChange> changes) {
@@ -98,11 +77,7 @@ final class SurveyOperations {
                 .build();
     }
 
-    void folders(FoldersRequest request, Responder responder) {
-        read(readers, responder, () -> page(request, responder.store()));
-    }
-
-    private static FoldersResponse page(FoldersRequest request, GuardedStore store) {
+    static Reply folders(FoldersRequest request, GuardedStore store) {
         byte[] prefix = request.getPrefix().toByteArray();
         Optional<Key> from = request.getFrom().isEmpty() ? Optional.empty() : Optional.of(Keys.of(request.getFrom()));
         int limit = Numbers.limit(request.getLimit(), PAGE_MAX, PAGE_MAX);
@@ -114,16 +89,16 @@ final class SurveyOperations {
             FoldersResponse.Builder response =
                     FoldersResponse.newBuilder().setRevision(survey.revision()).setHolds(message(survey.tally(prefix)));
             PageBudget budget = new PageBudget(response.build().getSerializedSize() + NEXT_BYTES_MAX);
-            page.next().ifPresent(next -> response.setNext(ByteString.copyFrom(next.bytes())));
+            page.next().ifPresent(next -> response.setNext(Keys.bytes(next)));
             for (Child child : page.rows()) {
                 FolderEntry entry = entry(child);
                 if (!budget.tryAdd(entry)) {
-                    response.setNext(ByteString.copyFrom(key(child).bytes()));
+                    response.setNext(Keys.bytes(key(child)));
                     break;
                 }
                 response.addEntries(entry);
             }
-            return response.build();
+            return Reply.of(response);
         }
     }
 
@@ -140,7 +115,7 @@ final class SurveyOperations {
             case Child.Folder folder ->
                 FolderEntry.newBuilder()
                         .setFolder(Folder.newBuilder()
-                                .setPrefix(ByteString.copyFrom(folder.prefix().bytes()))
+                                .setPrefix(Keys.bytes(folder.prefix()))
                                 .setHolds(message(folder.holds()))
                                 .setDiffers(folder.differs()))
                         .build();

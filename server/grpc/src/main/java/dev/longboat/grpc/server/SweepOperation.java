@@ -36,7 +36,7 @@ record SweepOperation(CallResources resources) {
                                 keys(request),
                                 action(request),
                                 keysMax(request),
-                                responder.connectionBudget().caller(),
+                                responder.caller(),
                                 reserved::extendTo),
                 batch -> reserved.done(answer(batch)));
     }
@@ -50,12 +50,12 @@ record SweepOperation(CallResources resources) {
         SweepResponse.Builder response =
                 SweepResponse.newBuilder().setKeys(batch.keys()).setRevision(batch.revision());
         batch.rest().ifPresent(rest -> response.setNext(ByteString.copyFrom(rest.first())));
-        return Reply.of(response.build());
+        return Reply.of(response);
     }
 
     private static KeyRange keys(SweepRequest request) {
         KeyRange selected = switch (request.getSelectorCase()) {
-            case KEY -> KeyRange.only(Keys.of(request.getKey()));
+            case KEY -> Keys.only(request.getKey());
             case PREFIX -> Keys.prefix(request.getPrefix());
             case RANGE -> Keys.range(request.getRange());
             case SELECTOR_NOT_SET -> null;

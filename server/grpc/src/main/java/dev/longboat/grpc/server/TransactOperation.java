@@ -66,10 +66,8 @@ final class TransactOperation {
         } else if (commit.changed()) {
             responder.done(TransactionReply.of(transaction, commit, 0));
         } else {
-            responder.fail(responder
-                    .connectionBudget()
-                    .refusalOfAnswer(bytesHeld(commit.results()))
-                    .notApplied());
+            Failure refusal = responder.connectionBudget().refusalOfAnswer(bytesHeld(commit.results()));
+            responder.fail(refusal.notApplied());
         }
     }
 
@@ -128,10 +126,8 @@ final class TransactOperation {
         responder.letGo();
         try {
             if (commit.changed()) {
-                responder.done(TransactionReply.of(
-                        transaction,
-                        commit,
-                        Math.min(responder.connectionBudget().room(), Limits.INLINE_BYTES_MAX)));
+                long room = Math.min(responder.connectionBudget().room(), Limits.INLINE_BYTES_MAX);
+                responder.done(TransactionReply.of(transaction, commit, room));
             } else {
                 responder.answer(TransactionReply.of(transaction, commit, Limits.INLINE_BYTES_MAX));
             }

@@ -4,9 +4,7 @@ import dev.longboat.api.Condition;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
-import dev.longboat.api.Order;
 import dev.longboat.api.Transaction;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
@@ -55,11 +53,8 @@ public final class TransactionDecoder {
 
     private Transaction transaction(dev.longboat.proto.v1.Transaction transaction, int depth) {
         if (depth > Transaction.DEPTH_MAX) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.TRANSACTION_TOO_DEEP,
-                    "transactions are nested more than " + Transaction.DEPTH_MAX + " deep",
-                    "depth_max",
-                    Transaction.DEPTH_MAX));
+            String message = "transactions are nested more than " + Transaction.DEPTH_MAX + " deep";
+            throw new RefusedException(ErrorReason.TRANSACTION_TOO_DEEP, message, "depth_max", Transaction.DEPTH_MAX);
         }
         if (bulk) {
             checkCount(transaction.getConditionsCount(), Limits.BULK_CONDITIONS_MAX, "conditions");
@@ -78,13 +73,9 @@ public final class TransactionDecoder {
 
     private static void checkCount(int count, int countMax, String what) {
         if (count > countMax) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.TRANSACTION_TOO_LARGE,
-                    "the transaction has " + count + " " + what + ", at most " + countMax + " are allowed",
-                    "count",
-                    count,
-                    "count_max",
-                    countMax));
+            String message = "the transaction has " + count + " " + what + ", at most " + countMax + " are allowed";
+            throw new RefusedException(
+                    ErrorReason.TRANSACTION_TOO_LARGE, message, "count", count, "count_max", countMax);
         }
     }
 
@@ -96,22 +87,19 @@ public final class TransactionDecoder {
         if (operation.getSet().hasNote()
                 || operation.getDelete().hasNote()
                 || operation.getTransaction().hasNote()) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.MESSAGE_MALFORMED,
-                    "a step of a transaction has no note: give it to the outermost one"));
+            throw new RefusedException(
+                    ErrorReason.MESSAGE_MALFORMED, "a step of a transaction has no note: give it to the outermost one");
         }
         return switch (operation.getKindCase()) {
             case SET -> put(operation.getSet());
             case DELETE -> {
                 answersValues |= operation.getDelete().getReturnPrevious();
-                yield new Operation.Delete(
-                        KeyRange.only(Keys.of(operation.getDelete().getKey())));
+                yield new Operation.Delete(Keys.only(operation.getDelete().getKey()));
             }
             case DELETE_RANGE -> new Operation.Delete(keys(operation.getDeleteRange()));
             case GET -> {
                 noView(operation.getGet().hasView());
-                var _ = Numbers.notNegative(
-                        "inline_bytes_max", operation.getGet().getInlineBytesMax());
+                var _ = Replies.inlineBytesMax(operation.getGet());
                 answersValues |= !operation.getGet().getKeysOnly();
                 yield Operation.get(Keys.of(operation.getGet().getKey()));
             }
@@ -126,8 +114,7 @@ public final class TransactionDecoder {
     }
 
     static RefusedException operationMissing() {
-        return new RefusedException(
-                Failure.of(ErrorReason.OPERATION_MISSING, "an operation is of none of the known kinds"));
+        return new RefusedException(ErrorReason.OPERATION_MISSING, "an operation is of none of the known kinds");
     }
 
     private Operation put(SetRequest set) {
@@ -143,14 +130,13 @@ public final class TransactionDecoder {
             return new Operation.Count(query.keys());
         }
         answersValues |= !query.keysOnly();
-        return new Operation.Range(query.keys(), query.reverse() ? Order.DESCENDING : Order.ASCENDING, (int)
-                Math.min(query.limit(), Integer.MAX_VALUE));
+        return new Operation.Range(query.keys(), query.order(), (int) Math.min(query.limit(), Integer.MAX_VALUE));
     }
 
     private static void noView(boolean has) {
         if (has) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.VIEW_IN_TRANSACTION, "a read in a transaction sees the newest and takes no view"));
+            throw new RefusedException(
+                    ErrorReason.VIEW_IN_TRANSACTION, "a read in a transaction sees the newest and takes no view");
         }
     }
 
@@ -167,8 +153,7 @@ public final class TransactionDecoder {
         if (condition.hasRange() && !condition.getKey().isEmpty()) {
             throw conditionInvalid("has both a key and a range");
         }
-        KeyRange keys =
-                condition.hasRange() ? Keys.range(condition.getRange()) : KeyRange.only(Keys.of(condition.getKey()));
+        KeyRange keys = condition.hasRange() ? Keys.range(condition.getRange()) : Keys.only(condition.getKey());
         Condition.Is relation = switch (condition.getComparison()) {
             case EQUAL -> Condition.Is.EQUAL;
             case NOT_EQUAL -> Condition.Is.NOT_EQUAL;
@@ -204,6 +189,6 @@ public final class TransactionDecoder {
     }
 
     private static RefusedException conditionInvalid(String what) {
-        return new RefusedException(Failure.of(ErrorReason.CONDITION_INVALID, "a condition " + what));
+        return new RefusedException(ErrorReason.CONDITION_INVALID, "a condition " + what);
     }
 }

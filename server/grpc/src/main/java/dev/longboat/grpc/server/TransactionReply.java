@@ -1,22 +1,18 @@
 package dev.longboat.grpc.server;
 
-import com.google.protobuf.MessageLite;
 import dev.longboat.api.Commit;
 import dev.longboat.api.KeyValue;
 import dev.longboat.api.OperationResult;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
-import dev.longboat.calls.Numbers;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.proto.v1.DeleteRangeResponse;
-import dev.longboat.proto.v1.DeleteResponse;
 import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.GetRequest;
 import dev.longboat.proto.v1.IncrementResponse;
 import dev.longboat.proto.v1.Operation;
 import dev.longboat.proto.v1.RangeResult;
-import dev.longboat.proto.v1.SetResponse;
 import dev.longboat.proto.v1.TransactResponse;
 import dev.longboat.proto.v1.Transaction;
 import java.util.ArrayList;
@@ -120,10 +116,7 @@ final class TransactionReply {
             replies.add(result(operations.get(i), results.get(i)));
         }
         return Replies.with(
-                TransactResponse.newBuilder()
-                        .setSucceeded(held)
-                        .setRevision(commit.storeRevision())
-                        .build(),
+                TransactResponse.newBuilder().setSucceeded(held).setRevision(commit.storeRevision()),
                 TransactResponse.RESULTS_FIELD_NUMBER,
                 replies);
     }
@@ -132,50 +125,30 @@ final class TransactionReply {
         return Reply.of(new Reply.Nested(
                 operation.getKindCase().getNumber(),
                 switch (result) {
-                    case OperationResult.Put put -> put(operation, put);
-                    case OperationResult.Delete deleted when operation.hasDelete() -> deleted(operation, deleted);
+                    case OperationResult.Put put ->
+                        Replies.written(put, previous(operation.getSet().getReturnPrevious(), put.previous()));
+                    case OperationResult.Delete deleted
+                    when operation.hasDelete() -> {
+                        Optional<KeyValue> old = deleted.previous().stream().findFirst();
+                        boolean wanted = operation.getDelete().getReturnPrevious();
+                        yield Replies.deleted(old.isPresent(), commit, previous(wanted, old));
+                    }
                     case OperationResult.Delete deleted ->
                         Reply.of(DeleteRangeResponse.newBuilder()
-                                .setDeleted(deleted.previous().size())
-                                .build());
+                                .setDeleted(deleted.previous().size()));
                     case OperationResult.Increment(var written, long sum) ->
                         Reply.of(IncrementResponse.newBuilder()
                                 .setWritten(Replies.version(written))
-                                .setSum(sum)
-                                .build());
+                                .setSum(sum));
                     case OperationResult.Get read -> get(operation.getGet(), read.found());
                     case OperationResult.Range read -> range(RangeQuery.of(operation.getRange()), read);
                     case OperationResult.Count counted ->
-                        Reply.of(RangeResult.newBuilder()
-                                .setCount(counted.keys())
-                                .build());
+                        Reply.of(RangeResult.newBuilder().setCount(counted.keys()));
                     case OperationResult.Nested nested ->
                         transaction(operation.getTransaction(), nested.succeeded(), nested.results());
                     case OperationResult.Removed _, OperationResult.Grant _, OperationResult.Revoke _ ->
                         throw new IllegalStateException("no operation of the wire does so");
                 }));
-    }
-
-    private Reply put(Operation operation, OperationResult.Put put) {
-        return Replies.with(
-                SetResponse.newBuilder()
-                        .setWritten(Replies.version(put.written()))
-                        .build(),
-                SetResponse.PREVIOUS_FIELD_NUMBER,
-                previous(operation.getSet().getReturnPrevious(), put.previous()));
-    }
-
-    private Reply deleted(Operation operation, OperationResult.Delete deleted) {
-        MessageLite head = DeleteResponse.newBuilder()
-                .setDeleted(!deleted.previous().isEmpty())
-                .setRevision(commit.storeRevision())
-                .build();
-        return Replies.with(
-                head,
-                DeleteResponse.PREVIOUS_FIELD_NUMBER,
-                previous(
-                        operation.getDelete().getReturnPrevious(),
-                        deleted.previous().stream().findFirst()));
     }
 
     private List<Reply> previous(boolean wanted, Optional<KeyValue> previous) {
@@ -187,9 +160,7 @@ final class TransactionReply {
     }
 
     private Reply get(GetRequest get, Optional<KeyValue> found) {
-        long inlineBytesMax = get.hasInlineBytesMax()
-                ? Math.min(Numbers.notNegative("inline_bytes_max", get.getInlineBytesMax()), Limits.INLINE_BYTES_MAX)
-                : Limits.INLINE_BYTES_MAX;
+        long inlineBytesMax = Replies.inlineBytesMax(get);
         long room = get.getKeysOnly() || found.isEmpty() ? 0 : room(found.get(), inlineBytesMax);
         return taken(Replies.found(found, commit.storeRevision(), get.getKeysOnly(), room));
     }
@@ -206,8 +177,7 @@ final class TransactionReply {
         return Replies.with(
                 RangeResult.newBuilder()
                         .setCount(pairs.size())
-                        .setMore(read.more() || pairs.size() < read.pairs().size())
-                        .build(),
+                        .setMore(read.more() || pairs.size() < read.pairs().size()),
                 RangeResult.PAIRS_FIELD_NUMBER,
                 pairs);
     }
@@ -231,14 +201,8 @@ final class TransactionReply {
     }
 
     private static RefusedException tooLarge(long bytes) {
-        return new RefusedException(Failure.of(
-                        ErrorReason.ANSWER_TOO_LARGE,
-                        "the answer would have " + bytes + " bytes or more, at most " + Limits.INLINE_BYTES_MAX
-                                + " are allowed",
-                        "bytes",
-                        bytes,
-                        "bytes_max",
-                        Limits.INLINE_BYTES_MAX)
-                .notApplied());
+        String found = "the answer would have " + bytes + " bytes or more";
+        Failure failure = Failure.tooLong(ErrorReason.ANSWER_TOO_LARGE, found, bytes, Limits.INLINE_BYTES_MAX, "");
+        return new RefusedException(failure.notApplied());
     }
 }

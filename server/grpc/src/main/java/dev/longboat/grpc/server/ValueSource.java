@@ -71,7 +71,7 @@ public final class ValueSource implements ReplySource {
             bytes = found.map(pair -> new ValueBytes(pair.value()));
         }
         statistics.gets().increment();
-        return Reply.of(GetStreamResponse.newBuilder().setHead(head).build());
+        return Reply.of(GetStreamResponse.newBuilder().setHead(head));
     }
 
     @Override

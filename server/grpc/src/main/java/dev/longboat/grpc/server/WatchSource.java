@@ -11,7 +11,6 @@ import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Draining;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.Keys;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.Numbers;
@@ -75,13 +74,9 @@ public final class WatchSource implements ReplySource {
         this.signal = signal;
         long progressMs = Numbers.notNegative("progress_ms", request.getProgressMs());
         if (progressMs != 0 && (progressMs < PROGRESS_MS_MIN || progressMs > PROGRESS_MS_MAX)) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.NUMBER_OUT_OF_RANGE,
-                    "progress_ms is " + progressMs + ", it must be from " + PROGRESS_MS_MIN + " to " + PROGRESS_MS_MAX,
-                    "field",
-                    "progress_ms",
-                    "value",
-                    progressMs));
+            String range = "from " + PROGRESS_MS_MIN + " to " + PROGRESS_MS_MAX;
+            throw Numbers.outOfRange(
+                    "progress_ms", progressMs, "progress_ms is " + progressMs + ", it must be " + range);
         }
         WatchQuery asked = new WatchQuery(
                 keys(request),
@@ -102,12 +97,12 @@ public final class WatchSource implements ReplySource {
 
     private static KeyRange keys(WatchRequest request) {
         return switch (request.getSelectorCase()) {
-            case KEY -> KeyRange.only(Keys.of(request.getKey()));
+            case KEY -> Keys.only(request.getKey());
             case PREFIX -> Keys.prefix(request.getPrefix());
             case RANGE -> Keys.range(request.getRange());
             case SELECTOR_NOT_SET ->
                 throw new RefusedException(
-                        Failure.of(ErrorReason.SELECTOR_MISSING, "the request names no keys: key, prefix or range"));
+                        ErrorReason.SELECTOR_MISSING, "the request names no keys: key, prefix or range");
         };
     }
 
@@ -119,7 +114,7 @@ public final class WatchSource implements ReplySource {
     @Override
     public Optional<Reply> next() {
         if (draining.begun()) {
-            throw new RefusedException(Failure.of(ErrorReason.SERVER_STOPPING, "the server is stopping"));
+            throw new RefusedException(ErrorReason.SERVER_STOPPING, "the server is stopping");
         }
         PinnedBatch left = batch;
         if (left == null) {
@@ -169,8 +164,7 @@ public final class WatchSource implements ReplySource {
     private Reply said(WatchResponse.Builder response) {
         begun = true;
         progressDue = false;
-        return Reply.of(
-                response.setPosition(watch.positionOf(response.getRevision())).build());
+        return Reply.of(response.setPosition(watch.positionOf(response.getRevision())));
     }
 
     /// Makes the first message of a watch from now on. It has no events, because callers wait for
@@ -214,7 +208,7 @@ public final class WatchSource implements ReplySource {
             case dev.longboat.api.WatchEvent.Deleted end ->
                 told.setDeleted(true)
                         .setVersion(KeyVersion.newBuilder()
-                                .setKey(ByteString.copyFrom(end.key().bytes()))
+                                .setKey(Keys.bytes(end.key()))
                                 .setRevision(end.revision())
                                 .setOrdinal(end.ordinal())
                                 .setStampMs(end.stampMs())

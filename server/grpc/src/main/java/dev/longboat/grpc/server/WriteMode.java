@@ -29,7 +29,7 @@ enum WriteMode {
     ///
     /// @param id the default instance if the request has none
     void run(Responder responder, WriteId id, Supplier<Transaction> transaction, Consumer<Commit> done) {
-        Caller caller = responder.connectionBudget().caller();
+        Caller caller = responder.caller();
         Writing.start(
                 responder,
                 () -> begin(responder.store(), Writing.handed(responder, transaction.get()), caller, id),
@@ -60,13 +60,10 @@ enum WriteMode {
 
     private static dev.longboat.engine.internal.core.WriteId decode(WriteId id) {
         if (id.getTerm() < 1) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.NUMBER_OUT_OF_RANGE,
-                    "write_id needs the term that Cluster/Describe names, not " + id.getTerm(),
-                    "field",
+            throw Numbers.outOfRange(
                     "write_id.term",
-                    "value",
-                    id.getTerm()));
+                    id.getTerm(),
+                    "write_id needs the term that Cluster/Describe names, not " + id.getTerm());
         }
         return new dev.longboat.engine.internal.core.WriteId(
                 id.getClient(),
@@ -76,7 +73,7 @@ enum WriteMode {
     }
 
     private static RefusedException notApplied(String why) {
-        return new RefusedException(Failure.of(ErrorReason.WRITE_NOT_APPLIED, why));
+        return new RefusedException(ErrorReason.WRITE_NOT_APPLIED, why);
     }
 
     /// A lookup that fails leaves the outcome of the write unknown.

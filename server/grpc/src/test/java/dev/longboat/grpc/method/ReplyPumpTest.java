@@ -10,6 +10,7 @@ import dev.longboat.api.Key;
 import dev.longboat.calls.CallResources;
 import dev.longboat.calls.CallStatistics;
 import dev.longboat.calls.ConnectionBudget;
+import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.Reply;
@@ -25,6 +26,7 @@ import dev.longboat.proto.v1.RangeRequest;
 import dev.longboat.proto.v1.WatchRequest;
 import dev.longboat.testkit.SimClock;
 import io.grpc.Metadata;
+import io.grpc.ServerCall;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -115,7 +117,7 @@ final class ReplyPumpTest {
     void messageThatFindsNoRoom_takesTheReservedRoom() {
         ConnectionBudget connectionBudget = service.resources.budget().open();
         ConnectionBudget others = service.resources.budget().open();
-        RecordedCall<String> call = new RecordedCall<>(connectionBudget);
+        RecordedCall<Received<String>> call = new RecordedCall<>(connectionBudget);
         Reply chunk = Reply.of(new Reply.Bytes(1, new byte[Limits.CHUNK_BYTES]));
         ReplySource endless = ReplySource.of(
                 Stream.generate(() -> {
@@ -125,8 +127,7 @@ final class ReplyPumpTest {
                         .iterator(),
                 () -> {});
         call.whileSending = () -> call.ready = false;
-        assertThat(new ReplyPump(call, service.resources, () -> {}, _ -> {}).start(endless))
-                .isEmpty();
+        assertThat(pump(call, service.resources).start(endless)).isEmpty();
         await().until(() -> call.events.contains("sent"));
         assertThat(connectionBudget.bytesHeld()).isEqualTo(chunk.bytes() + Outbox.MESSAGE_BYTES);
     }
@@ -147,8 +148,9 @@ final class ReplyPumpTest {
     }
 
     /// Begins three short messages on a new connection, each of which takes a second to make.
-    private static RecordedCall<String> slowCall(CallResources resources, SimClock clock) {
-        RecordedCall<String> call = new RecordedCall<>(resources.budget().open());
+    private static RecordedCall<Received<String>> slowCall(CallResources resources, SimClock clock) {
+        RecordedCall<Received<String>> call =
+                new RecordedCall<>(resources.budget().open());
         ReplySource slow = ReplySource.of(
                 Stream.generate(() -> {
                             clock.advance(Duration.ofSeconds(1));
@@ -157,8 +159,7 @@ final class ReplyPumpTest {
                         .limit(3)
                         .iterator(),
                 () -> {});
-        assertThat(new ReplyPump(call, resources, () -> {}, _ -> {}).start(slow))
-                .isEmpty();
+        assertThat(pump(call, resources).start(slow)).isEmpty();
         return call;
     }
 
@@ -171,7 +172,7 @@ final class ReplyPumpTest {
         call.queues = true;
         var listener = new StreamedMethod<RangeRequest>(
                         simulated(new SimClock(), turns),
-                        (request, store) -> new RangeSource(store, RangeQuery.of(request), () -> {}, () -> {}))
+                        (request, store, _, _) -> new RangeSource(store, RangeQuery.of(request), () -> {}, () -> {}))
                 .startCall(call, new Metadata());
         listener.onMessage(new Received.Message<>(
                 RangeRequest.newBuilder().setPrefix(OpenService.bytes("k")).build(), 3));
@@ -195,9 +196,9 @@ final class ReplyPumpTest {
     void eachGroupOfWrites_hasTheWholeTimeInAFullStore() {
         SimClock clock = new SimClock();
         Queue<Runnable> turns = new ArrayDeque<>();
-        RecordedCall<String> call =
+        RecordedCall<Received<String>> call =
                 new RecordedCall<>(service.resources.budget().open());
-        ReplyPump pump = new ReplyPump(call, simulated(clock, turns), () -> {}, _ -> {});
+        ReplyPump pump = pump(call, simulated(clock, turns));
         assertThat(pump.start(new Purging())).isEmpty();
         for (int group = 0; group < 3; group++) {
             turns.remove().run();
@@ -214,9 +215,9 @@ final class ReplyPumpTest {
     void largeGroupOfWrites_isNotInTheWay_whileItIsReadBriskly() {
         SimClock clock = new SimClock();
         Queue<Runnable> turns = new ArrayDeque<>();
-        RecordedCall<String> call =
+        RecordedCall<Received<String>> call =
                 new RecordedCall<>(service.resources.budget().open());
-        ReplyPump pump = new ReplyPump(call, simulated(clock, turns), () -> {}, _ -> {});
+        ReplyPump pump = pump(call, simulated(clock, turns));
         Purging source = new Purging();
         source.answers.addAll(Collections.nCopies(4, Reply.of(new Reply.Bytes(1, new byte[MIB]))));
         call.whileSending = () -> call.ready = false;
@@ -235,9 +236,9 @@ final class ReplyPumpTest {
     @Test
     void pauseWhileTheStoreHasRoom_doesNotUseUpTheGrace() {
         SimClock clock = new SimClock();
-        RecordedCall<String> call =
+        RecordedCall<Received<String>> call =
                 new RecordedCall<>(service.resources.budget().open());
-        ReplyPump pump = new ReplyPump(call, simulated(clock, new ArrayDeque<>()), () -> {}, _ -> {});
+        ReplyPump pump = pump(call, simulated(clock, new ArrayDeque<>()));
         Purging source = new Purging();
         source.isInTheWay = false;
         assertThat(pump.start(source)).isEmpty();
@@ -313,7 +314,7 @@ final class ReplyPumpTest {
         List<ReplyPump> pumps = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
             ConnectionBudget connectionBudget = resources.budget().open();
-            ReplyPump pump = new ReplyPump(new RecordedCall<>(connectionBudget), resources, () -> {}, _ -> {});
+            ReplyPump pump = pump(new RecordedCall<>(connectionBudget), resources);
             GuardedStore store = service.access.withoutCredentials();
             assertThat(pump.start(new WatchSource(resources, store, connectionBudget, past, () -> {})))
                     .isEmpty();
@@ -336,7 +337,7 @@ final class ReplyPumpTest {
     void sourceOfShortMessagesThatTakeLong_letsOthersUseItsThread() {
         SimClock clock = new SimClock();
         Queue<Runnable> turns = new ArrayDeque<>();
-        RecordedCall<String> call = slowCall(simulated(clock, turns), clock);
+        RecordedCall<Received<String>> call = slowCall(simulated(clock, turns), clock);
 
         for (int sent = 1; sent <= 3; sent++) {
             turns.remove().run();
@@ -390,6 +391,25 @@ final class ReplyPumpTest {
     }
 
     private ReplyPump pump(ConnectionBudget connectionBudget) {
-        return new ReplyPump(new RecordedCall<>(connectionBudget), service.resources, () -> {}, _ -> {});
+        return pump(new RecordedCall<>(connectionBudget), service.resources);
+    }
+
+    private static <Q> ReplyPump pump(ServerCall<Received<Q>, Reply> call, CallResources resources) {
+        PumpedCall<Q> owner = new PumpedCall<>(call, resources) {
+            @Override
+            void sourceSent() {}
+
+            @Override
+            void sourceFailed(Failure why) {}
+
+            @Override
+            public long position() {
+                return AT_REST;
+            }
+
+            @Override
+            public void cutOff(Failure why) {}
+        };
+        return owner.pump;
     }
 }

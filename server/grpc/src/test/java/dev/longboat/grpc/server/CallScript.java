@@ -22,6 +22,7 @@ import dev.longboat.calls.Reply;
 import dev.longboat.calls.Responder;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.grpc.method.ReplySource;
+import dev.longboat.grpc.method.UnaryMethod;
 import dev.longboat.proto.v1.DeleteRequest;
 import dev.longboat.proto.v1.EraseRequest;
 import dev.longboat.proto.v1.FindRevisionRequest;
@@ -171,7 +172,6 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
         HistoryOperations history = new HistoryOperations(resources);
         LeaseOperations leases = new LeaseOperations(resources);
         RevertOperations reverts = new RevertOperations(resources, resources.readers());
-        SurveyOperations surveys = new SurveyOperations(resources, resources.readers());
         switch (method) {
             case "Set" ->
                 points.set(
@@ -190,9 +190,14 @@ final class CallScript implements ScriptInterpreter, AutoCloseable {
             case "Sweep" -> new SweepOperation(resources).sweep(parse(text, SweepRequest.class), responder);
             case "Revert" -> reverts.revert(parse(text, RevertRequest.class), responder);
             case "Undo" -> reverts.undo(parse(text, UndoRequest.class), responder);
-            case "Timeline" -> surveys.timeline(parse(text, TimelineRequest.class), responder);
-            case "LargeChanges" -> surveys.largeChanges(parse(text, LargeChangesRequest.class), responder);
-            case "Folders" -> surveys.folders(parse(text, FoldersRequest.class), responder);
+            case "Timeline" ->
+                UnaryMethod.Handler.reading(resources.readers(), SurveyOperations::timeline)
+                        .handle(parse(text, TimelineRequest.class), responder);
+            case "LargeChanges" ->
+                SurveyOperations.largeChanges(parse(text, LargeChangesRequest.class), responder, resources.readers());
+            case "Folders" ->
+                UnaryMethod.Handler.reading(resources.readers(), SurveyOperations::folders)
+                        .handle(parse(text, FoldersRequest.class), responder);
             case "GrantLease" -> leases.grant(parse(text, GrantLeaseRequest.class), responder);
             case "RenewLease" -> leases.renew(parse(text, RenewLeaseRequest.class), responder);
             case "RevokeLease" -> leases.revoke(parse(text, RevokeLeaseRequest.class), responder);

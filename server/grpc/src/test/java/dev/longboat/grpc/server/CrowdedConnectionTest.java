@@ -49,7 +49,7 @@ final class CrowdedConnectionTest implements StreamControl {
 
     @Test
     void answerThatReadsTheStore_isNotLeftToTheEventLoop() {
-        ask(Reply.of(new Reply.Nested(1, Reply.of(new Reply.Later(0, _ -> {})))));
+        ask(Reply.of(new Reply.Nested(1, Reply.of(new Reply.Generated(0, _ -> {})))));
         assertThat(call.events).containsExactly("sending", "sent", "OK");
     }
 

@@ -152,7 +152,7 @@ final class EndedCallsTest {
         service.readers.execute(() -> OpenService.hold(busy));
         service.readers.execute(() -> OpenService.hold(busy));
         ServerCall.Listener<Received<RangeRequest>> listener = new StreamedMethod<RangeRequest>(
-                        service.resources, (_, _) -> new Empty())
+                        service.resources, (_, _, _, _) -> new Empty())
                 .startCall(new RecordedCall<>(connectionBudget), new Metadata());
         listener.onMessage(new Received.Message<>(RangeRequest.getDefaultInstance(), 2 * MIB));
         listener.onHalfClose();
