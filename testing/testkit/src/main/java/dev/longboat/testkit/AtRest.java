@@ -50,20 +50,14 @@ public final class AtRest {
 
     /// The sizes of all files together, as the process sees them, in bytes.
     public long size() {
-        long bytes = 0;
-        for (String name : files()) {
-            bytes += bytes(name).length;
-        }
-        return bytes;
+        return files().stream().mapToLong(name -> bytes(name).length).sum();
     }
 
     /// Returns a copy of a file's bytes as the process sees them.
     public byte[] bytes(String name) {
         return gate.look(() -> {
             PageImage seen = inode(name).seen();
-            byte[] bytes = new byte[Math.toIntExact(seen.size())];
-            seen.read(0, bytes, 0, bytes.length);
-            return bytes;
+            return seen.bytes(0, Math.toIntExact(seen.size()));
         });
     }
 
@@ -97,9 +91,7 @@ public final class AtRest {
     /// Flips one bit of a file. Bit 0 is the lowest one of the first byte.
     public void flipBit(String name, long bit) {
         gate.change(() -> {
-            PageImage seen = inode(name).seen();
-            byte[] one = new byte[1];
-            seen.read(bit / 8, one, 0, 1);
+            byte[] one = inode(name).seen().bytes(bit / 8, 1);
             one[0] ^= (byte) (1 << (bit % 8));
             overwrite(name, bit / 8, one);
         });

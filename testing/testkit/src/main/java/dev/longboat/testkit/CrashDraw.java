@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.IntFunction;
 
 /// Computes what a crash leaves of a disk. Confined to the thread that draws, under the disk's
@@ -56,7 +57,7 @@ final class CrashDraw {
     /// @return the tree after the crash
     SimTree draw(CrashChoice choice, boolean keepsOrder) {
         Fate[] fates = fates(choice);
-        var garbage = new Garbage(choice.garbageSeed());
+        var garbage = new SplittableRandom(choice.garbageSeed());
         SimTree.Aftermath names = tree.new Aftermath(keepsOrder);
         int unit = 0;
         for (Owned each : pending) {

@@ -18,6 +18,11 @@ public class DelegatingDisk implements Disk {
         this.disk = disk;
     }
 
+    /// Returns the disk that gets the next call.
+    Disk delegate() {
+        return disk;
+    }
+
     /// Called with every file that is opened for writing, and may replace it.
     protected DiskFile written(DiskFile file) {
         return file;
@@ -30,67 +35,67 @@ public class DelegatingDisk implements Disk {
 
     @Override
     public DiskFile create(String name, WriteMode mode) throws IOException {
-        return written(disk.create(name, mode));
+        return written(delegate().create(name, mode));
     }
 
     @Override
     public DiskFile openToWrite(String name, WriteMode mode) throws IOException {
-        return written(disk.openToWrite(name, mode));
+        return written(delegate().openToWrite(name, mode));
     }
 
     @Override
     public DiskFile openToRead(String name) throws IOException {
-        return read(disk.openToRead(name));
+        return read(delegate().openToRead(name));
     }
 
     @Override
     public boolean exists(String name) throws IOException {
-        return disk.exists(name);
+        return delegate().exists(name);
     }
 
     @Override
     public List<String> list(String directory) throws IOException {
-        return disk.list(directory);
+        return delegate().list(directory);
     }
 
     @Override
     public void createDirectory(String name) throws IOException {
-        disk.createDirectory(name);
+        delegate().createDirectory(name);
     }
 
     @Override
     public void rename(String from, String to) throws IOException {
-        disk.rename(from, to);
+        delegate().rename(from, to);
     }
 
     @Override
     public void replaceByCopy(String name, String copy) throws IOException {
-        disk.replaceByCopy(name, copy);
+        delegate().replaceByCopy(name, copy);
     }
 
     @Override
     public void link(String existing, String name) throws IOException {
-        disk.link(existing, name);
+        delegate().link(existing, name);
     }
 
     @Override
     public int linkCount(String name) throws IOException {
-        return disk.linkCount(name);
+        return delegate().linkCount(name);
     }
 
     @Override
     public void delete(String name) throws IOException {
-        disk.delete(name);
+        delegate().delete(name);
     }
 
     @Override
     public void syncDirectory(String directory) throws IOException {
-        disk.syncDirectory(directory);
+        delegate().syncDirectory(directory);
     }
 
     @Override
     public long usableBytes() throws IOException {
-        return disk.usableBytes();
+        return delegate().usableBytes();
     }
 
     @Override
@@ -100,7 +105,7 @@ public class DelegatingDisk implements Disk {
 
     @Override
     public Closeable lock(String name) throws IOException {
-        return disk.lock(name);
+        return delegate().lock(name);
     }
 
     /// A file that passes all calls to another one. Safe for concurrent use if the other file is.
@@ -111,6 +116,11 @@ public class DelegatingDisk implements Disk {
             this.file = file;
         }
 
+        /// Returns the file that gets the next read or change.
+        DiskFile delegate() {
+            return file;
+        }
+
         @Override
         public String name() {
             return file.name();
@@ -118,27 +128,27 @@ public class DelegatingDisk implements Disk {
 
         @Override
         public int read(ByteBuffer target, long position) throws IOException {
-            return file.read(target, position);
+            return delegate().read(target, position);
         }
 
         @Override
         public int write(ByteBuffer source, long position) throws IOException {
-            return file.write(source, position);
+            return delegate().write(source, position);
         }
 
         @Override
         public void sync(SyncKind kind) throws IOException {
-            file.sync(kind);
+            delegate().sync(kind);
         }
 
         @Override
         public void truncate(long size) throws IOException {
-            file.truncate(size);
+            delegate().truncate(size);
         }
 
         @Override
         public long size() throws IOException {
-            return file.size();
+            return delegate().size();
         }
 
         @Override

@@ -3,6 +3,7 @@ package dev.longboat.testkit;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// A parsed script, separated into the steps to run and the text between them. Immutable.
 ///
@@ -68,7 +69,8 @@ record GoldenScript(List<Part> parts) {
                 && (fenced ? !isFence(lines, end) : !lines.get(end).isEmpty())) {
             end++;
         }
-        parts.add(new Step(start + 1, lines.subList(start, Math.min(rule, lines.size())), join(lines, from, end)));
+        String expected = from < end ? join(lines.subList(from, end)) : "";
+        parts.add(new Step(start + 1, lines.subList(start, rule), expected));
         return Math.min(lines.size(), fenced ? end + 2 : end);
     }
 
@@ -78,12 +80,8 @@ record GoldenScript(List<Part> parts) {
                 && lines.get(at + 1).equals(RULE);
     }
 
-    private static String join(List<String> lines, int from, int end) {
-        var text = new StringBuilder();
-        for (int at = Math.min(from, lines.size()); at < end; at++) {
-            text.append(lines.get(at)).append('\n');
-        }
-        return text.toString();
+    private static String join(List<String> lines) {
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 
     /// Returns the text of the file with these outputs, one for each step in order.
@@ -92,10 +90,9 @@ record GoldenScript(List<Part> parts) {
         int step = 0;
         for (Part part : parts) {
             switch (part) {
-                case Prose(List<String> lines) ->
-                    lines.forEach(line -> text.append(line).append('\n'));
+                case Prose(List<String> lines) -> text.append(join(lines));
                 case Step(int _, List<String> lines, String _) -> {
-                    lines.forEach(line -> text.append(line).append('\n'));
+                    text.append(join(lines));
                     String output = outputs.get(step++);
                     boolean fenced = output.startsWith("\n") || output.contains("\n\n");
                     String rule = (fenced ? RULE + "\n" + RULE : RULE) + "\n";

@@ -41,7 +41,7 @@ public final class GoldenScripts {
     /// @param interpreters creates a new interpreter for each script
     public static Stream<DynamicTest> in(String directory, Supplier<? extends ScriptInterpreter> interpreters)
             throws IOException {
-        Path path = GoldenFiles.resource(directory);
+        Path path = GoldenText.resource(directory);
         List<Path> scripts;
         try (Stream<Path> files = Files.list(path)) {
             scripts = files.filter(file -> file.toString().endsWith(".txt"))
@@ -55,7 +55,7 @@ public final class GoldenScripts {
                 .map(script -> DynamicTest.dynamicTest(
                         script.getFileName().toString(),
                         script.toUri(),
-                        () -> run(script, interpreters.get(), GoldenFiles.rewriting())));
+                        () -> run(script, interpreters.get(), GoldenText.rewriting())));
     }
 
     /// Runs one script.
@@ -75,7 +75,7 @@ public final class GoldenScripts {
                 }
             }
             if (rewrite) {
-                GoldenFiles.write(script, golden.with(outputs));
+                Files.writeString(script, golden.with(outputs));
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.longboat.testkit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /// Compares a text that a test produced with the committed one.
 ///
@@ -19,7 +20,7 @@ public final class GoldenText {
 
     /// Returns the golden text in the file `name` below the room's `src/test/resources`.
     public static GoldenText at(String name) {
-        return new GoldenText(GoldenFiles.resource(name));
+        return new GoldenText(resource(name));
     }
 
     /// Returns the golden text in any file.
@@ -27,9 +28,19 @@ public final class GoldenText {
         return new GoldenText(file);
     }
 
+    /// Returns the path of the directory or file `name` below `src/test/resources`.
+    static Path resource(String name) {
+        return Path.of(System.getProperty("basedir", ""), "src", "test", "resources", name);
+    }
+
+    /// Whether this run writes the actual output to the files instead of comparing it.
+    static boolean rewriting() {
+        return "rewrite".equals(System.getProperty("longboat.golden"));
+    }
+
     /// Fails unless `text` equals the committed one. The message names the first line that differs.
     public void matches(String text) throws IOException {
-        matches(text, GoldenFiles.rewriting());
+        matches(text, rewriting());
     }
 
     /// Compares or writes the text.
@@ -37,7 +48,8 @@ public final class GoldenText {
     /// @param rewrite whether to write the text into the file instead of comparing it
     void matches(String text, boolean rewrite) throws IOException {
         if (rewrite) {
-            GoldenFiles.write(file, text);
+            Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+            Files.writeString(file, text);
             return;
         }
         if (!Files.exists(file)) {
@@ -53,10 +65,7 @@ public final class GoldenText {
     private static String difference(String golden, String text) {
         String[] expected = golden.split("\n", -1);
         String[] found = text.split("\n", -1);
-        int line = 0;
-        while (line < expected.length && line < found.length && expected[line].equals(found[line])) {
-            line++;
-        }
+        int line = Arrays.mismatch(expected, found);
         return " from line " + (line + 1) + "\n  expected: " + at(expected, line) + "\n  found:    " + at(found, line);
     }
 

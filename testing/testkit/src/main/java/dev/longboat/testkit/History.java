@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 
 /// Records the calls of clients and their answers. Its clock is a counter. So if one call ended
 /// before another began, it has the lower numbers, whatever the machine's clocks do.
@@ -58,12 +59,9 @@ public final class History<I, O> {
 
     /// Returns the calls so far, in the order in which they were made.
     public List<Invocation<I, O>> invocations() {
-        List<Invocation<I, O>> invocations = new ArrayList<>();
-        for (Asked call : asked) {
-            if (!call.refused) {
-                invocations.add(call.invocation());
-            }
-        }
-        return invocations;
+        return asked.stream()
+                .filter(call -> !call.refused)
+                .map(Asked::invocation)
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 }

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// A model of one key in a store that keeps every version and does one call at a time. Ordinals
 /// count the values of the key. A delete has the ordinal of the value that it ended. Immutable.
-public record KeyModel() implements SequentialModel<KeyModel.Versions, KeyCall, KeyAnswer> {
+public sealed class KeyModel implements SequentialModel<KeyModel.Versions, KeyCall, KeyAnswer> permits RegisterModel {
     @Override
     public Versions initial() {
         return Versions.NONE;

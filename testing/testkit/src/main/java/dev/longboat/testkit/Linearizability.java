@@ -7,7 +7,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -239,11 +238,9 @@ public record Linearizability<S, I, O>(SequentialModel<S, I, O> model, long step
         }
 
         private List<Invocation<I, O>> order() {
-            List<Invocation<I, O>> order = new ArrayList<>(path.size());
-            for (Iterator<Done<S, I, O>> each = path.descendingIterator(); each.hasNext(); ) {
-                order.add(each.next().call().invocation());
-            }
-            return order;
+            return path.reversed().stream()
+                    .map(each -> each.call().invocation())
+                    .toList();
         }
     }
 }

@@ -12,9 +12,6 @@ import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
 
 /// A mistake that is made in the compiled code of a class, so that the source needs no place for
 /// it. Immutable.
@@ -88,10 +85,7 @@ public record Mutation(String type, String method, String call, Kind kind) {
         @Override
         public void accept(CodeBuilder code, CodeElement element) {
             switch (element) {
-                case InvokeInstruction invoke
-                when isMeant(invoke) -> {
-                    rewrite(code, invoke);
-                }
+                case InvokeInstruction invoke when isMeant(invoke) -> rewrite(code, invoke);
                 case BranchInstruction branch
                 when branchIsNext && branch.opcode() != Opcode.GOTO -> {
                     branchIsNext = false;
@@ -115,25 +109,18 @@ public record Mutation(String type, String method, String call, Kind kind) {
         }
 
         private void rewrite(CodeBuilder code, InvokeInstruction invoke) {
-            boolean isStatic = invoke.opcode() == Opcode.INVOKESTATIC;
-            MethodTypeDesc type = invoke.typeSymbol();
+            MethodTypeDesc type = invoke.opcode() == Opcode.INVOKESTATIC
+                    ? invoke.typeSymbol()
+                    : invoke.typeSymbol().insertParameterTypes(0, invoke.owner().asSymbol());
             switch (kind) {
                 case DROPPED -> {
                     places++;
-                    List<ClassDesc> arguments = new ArrayList<>(type.parameterList());
-                    if (!isStatic) {
-                        arguments.addFirst(invoke.owner().asSymbol());
-                    }
-                    Collections.reverse(arguments);
-                    arguments.forEach(each -> drop(code, each));
+                    type.parameterList().reversed().forEach(each -> drop(code, each));
                     putNothing(code, type.returnType());
                 }
                 case REPLACED -> {
                     places++;
-                    MethodTypeDesc wanted = isStatic
-                            ? type
-                            : type.insertParameterTypes(0, invoke.owner().asSymbol());
-                    code.invokestatic(parts, invoke.name().stringValue(), wanted);
+                    code.invokestatic(parts, invoke.name().stringValue(), type);
                 }
                 case NOT_LOOKED_AT -> {
                     code.with(invoke);

@@ -75,25 +75,24 @@ final class PageImage {
             return -1;
         }
         int wanted = (int) Math.min(target.remaining(), size - position);
-        int done = 0;
-        while (done < wanted) {
-            long at = position + done;
-            int inPage = (int) (at % PAGE_BYTES);
-            int count = Math.min(wanted - done, PAGE_BYTES - inPage);
-            target.put(page(at), inPage, count);
-            done += count;
-        }
+        copy(position, wanted, target);
         return wanted;
     }
 
-    /// Reads `count` bytes from `position`. Where there are no pages, they are zeros.
-    void read(long position, byte[] target, int offset, int count) {
+    /// Returns `count` bytes from `position`. Where there are no pages, they are zeros.
+    byte[] bytes(long position, int count) {
+        ByteBuffer target = ByteBuffer.allocate(count);
+        copy(position, count, target);
+        return target.array();
+    }
+
+    private void copy(long position, int count, ByteBuffer target) {
         int done = 0;
         while (done < count) {
             long at = position + done;
             int inPage = (int) (at % PAGE_BYTES);
             int step = Math.min(count - done, PAGE_BYTES - inPage);
-            System.arraycopy(page(at), inPage, target, offset + done, step);
+            target.put(page(at), inPage, step);
             done += step;
         }
     }
@@ -108,7 +107,8 @@ final class PageImage {
             int step = Math.min(count - done, PAGE_BYTES - inPage);
             int from = offset + done;
             int index = (int) (at / PAGE_BYTES);
-            if (isZero(source, from, step) && (step == PAGE_BYTES || same(pages[index], ZEROS))) {
+            boolean isZero = Arrays.equals(source, from, from + step, ZEROS, 0, step);
+            if (isZero && (step == PAGE_BYTES || same(pages[index], ZEROS))) {
                 setPage(index, ZEROS, false);
             } else if (step == PAGE_BYTES) {
                 setPage(index, Arrays.copyOfRange(source, from, from + step), true);
@@ -117,16 +117,6 @@ final class PageImage {
             }
             done += step;
         }
-    }
-
-    private static boolean isZero(byte[] bytes, int from, int count) {
-        for (int done = 0; done < count; done += PAGE_BYTES) {
-            int step = Math.min(PAGE_BYTES, count - done);
-            if (!Arrays.equals(bytes, from + done, from + done + step, ZEROS, 0, step)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /// Compares pages by identity, because pages are shared if they are the same array, whatever is
@@ -142,7 +132,7 @@ final class PageImage {
     }
 
     private void reserve(long end) {
-        int needed = Math.toIntExact((end + PAGE_BYTES - 1) / PAGE_BYTES);
+        int needed = Math.toIntExact(Math.ceilDiv(end, PAGE_BYTES));
         if (needed > pages.length) {
             int had = pages.length;
             pages = Arrays.copyOf(pages, Math.max(needed, had + (had >> 1)));

@@ -3,6 +3,7 @@ package dev.longboat.testkit;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 
 /// A change that the running process has made and a power cut may undo. Changes are made in the
 /// sequence of their `order`.
@@ -93,7 +94,7 @@ sealed interface PendingChange {
 
         /// Applies one sector to an image, as the crash left it. Bytes that were not written are
         /// never damaged.
-        void keep(PageImage image, int sector, Fate fate, Garbage garbage) {
+        void keep(PageImage image, int sector, Fate fate, SplittableRandom garbage) {
             int start = sector * SimDisk.SECTOR_BYTES;
             long position = firstSector * SimDisk.SECTOR_BYTES;
             switch (fate) {
@@ -102,14 +103,30 @@ sealed interface PendingChange {
                 case ZEROED, GARBLED -> {
                     int first = Math.max(from, start);
                     int count = writtenBytes(sector);
-                    byte[] bytes = new byte[count];
-                    if (fate == Fate.GARBLED) {
-                        image.read(position + first, bytes, 0, count);
-                        garbage.spoil(bytes, sectors, first);
-                    }
+                    byte[] bytes = fate == Fate.ZEROED
+                            ? new byte[count]
+                            : spoil(image.bytes(position + first, count), first, garbage);
                     image.write(position + first, bytes, 0, count);
                 }
             }
+        }
+
+        /// Replaces old bytes with garbage: random bytes, the new bytes with some flipped bits, or
+        /// a mixture that begins with new bytes and ends with old ones.
+        ///
+        /// @param first where the new bytes begin in the sectors
+        private byte[] spoil(byte[] bytes, int first, SplittableRandom random) {
+            switch (random.nextInt(3)) {
+                case 0 -> random.nextBytes(bytes);
+                case 1 -> {
+                    System.arraycopy(sectors, first, bytes, 0, bytes.length);
+                    for (int flips = 1 + random.nextInt(8); flips > 0; flips--) {
+                        bytes[random.nextInt(bytes.length)] ^= (byte) (1 << random.nextInt(8));
+                    }
+                }
+                default -> System.arraycopy(sectors, first, bytes, 0, random.nextInt(bytes.length));
+            }
+            return bytes;
         }
     }
 

@@ -2,11 +2,8 @@ package dev.longboat.testkit;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
-import dev.longboat.disk.SyncKind;
-import dev.longboat.disk.WriteMode;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -48,80 +45,23 @@ public final class ProcessDisk extends DelegatingDisk {
     }
 
     @Override
-    public DiskFile create(String name, WriteMode mode) throws IOException {
+    Disk delegate() {
         live();
-        return new File(super.create(name, mode));
+        return super.delegate();
     }
 
     @Override
-    public DiskFile openToWrite(String name, WriteMode mode) throws IOException {
-        live();
-        return new File(super.openToWrite(name, mode));
+    protected DiskFile written(DiskFile file) {
+        return new File(file);
     }
 
     @Override
-    public DiskFile openToRead(String name) throws IOException {
-        live();
-        return new File(super.openToRead(name));
-    }
-
-    @Override
-    public boolean exists(String name) throws IOException {
-        live();
-        return super.exists(name);
-    }
-
-    @Override
-    public List<String> list(String directory) throws IOException {
-        live();
-        return super.list(directory);
-    }
-
-    @Override
-    public void createDirectory(String name) throws IOException {
-        live();
-        super.createDirectory(name);
-    }
-
-    @Override
-    public void rename(String from, String to) throws IOException {
-        live();
-        super.rename(from, to);
-    }
-
-    @Override
-    public void link(String existing, String name) throws IOException {
-        live();
-        super.link(existing, name);
-    }
-
-    @Override
-    public int linkCount(String name) throws IOException {
-        live();
-        return super.linkCount(name);
-    }
-
-    @Override
-    public void delete(String name) throws IOException {
-        live();
-        super.delete(name);
-    }
-
-    @Override
-    public void syncDirectory(String directory) throws IOException {
-        live();
-        super.syncDirectory(directory);
-    }
-
-    @Override
-    public long usableBytes() throws IOException {
-        live();
-        return super.usableBytes();
+    protected DiskFile read(DiskFile file) {
+        return new File(file);
     }
 
     @Override
     public Closeable lock(String name) throws IOException {
-        live();
         Closeable lock = hold(super.lock(name));
         return () -> letGo(lock);
     }
@@ -136,33 +76,9 @@ public final class ProcessDisk extends DelegatingDisk {
         }
 
         @Override
-        public int read(ByteBuffer target, long position) throws IOException {
+        DiskFile delegate() {
             live();
-            return super.read(target, position);
-        }
-
-        @Override
-        public int write(ByteBuffer source, long position) throws IOException {
-            live();
-            return super.write(source, position);
-        }
-
-        @Override
-        public void sync(SyncKind kind) throws IOException {
-            live();
-            super.sync(kind);
-        }
-
-        @Override
-        public void truncate(long size) throws IOException {
-            live();
-            super.truncate(size);
-        }
-
-        @Override
-        public long size() throws IOException {
-            live();
-            return super.size();
+            return super.delegate();
         }
 
         @Override

@@ -7,9 +7,7 @@ import java.util.Set;
 
 /// A [KeyModel] for clients that read only the newest version. It forgets the older ones, so orders
 /// that end in the same version need to be continued only once. Immutable.
-public final class RegisterModel implements SequentialModel<KeyModel.Versions, KeyCall, KeyAnswer> {
-    private static final KeyModel KEY = new KeyModel();
-
+public final class RegisterModel extends KeyModel {
     private RegisterModel() {}
 
     /// Searches for an order that explains a history. Writes of unknown outcome whose values nobody
@@ -48,27 +46,7 @@ public final class RegisterModel implements SequentialModel<KeyModel.Versions, K
     }
 
     @Override
-    public KeyModel.Versions initial() {
-        return KEY.initial();
-    }
-
-    @Override
-    public Optional<KeyModel.Versions> step(KeyModel.Versions before, KeyCall call, Optional<KeyAnswer> told) {
-        return KEY.step(before, call, told).map(KeyModel.Versions::withoutOlder);
-    }
-
-    @Override
-    public boolean onlyLooks(KeyCall call, KeyAnswer told) {
-        return KEY.onlyLooks(call, told);
-    }
-
-    @Override
-    public long clock(KeyModel.Versions state) {
-        return KEY.clock(state);
-    }
-
-    @Override
-    public long clockBefore(KeyCall call, KeyAnswer told) {
-        return KEY.clockBefore(call, told);
+    public Optional<Versions> step(Versions before, KeyCall call, Optional<KeyAnswer> told) {
+        return super.step(before, call, told).map(Versions::withoutOlder);
     }
 }

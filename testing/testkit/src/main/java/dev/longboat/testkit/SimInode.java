@@ -21,14 +21,10 @@ final class SimInode implements SimNode {
 
     /// Creates a file that counts as durable from the beginning.
     SimInode(byte[] bytes) {
-        this(imageOf(bytes));
-    }
-
-    private static PageImage imageOf(byte[] bytes) {
         var image = new PageImage();
         image.write(0, bytes, 0, bytes.length);
         image.size(bytes.length);
-        return image;
+        this(image);
     }
 
     /// Creates a file as a crash left it.
@@ -77,8 +73,8 @@ final class SimInode implements SimNode {
         seen.write(position, bytes, 0, bytes.length);
         long firstSector = position / SimDisk.SECTOR_BYTES;
         long lastSector = (end - 1) / SimDisk.SECTOR_BYTES;
-        byte[] sectors = new byte[Math.toIntExact((lastSector - firstSector + 1) * SimDisk.SECTOR_BYTES)];
-        seen.read(firstSector * SimDisk.SECTOR_BYTES, sectors, 0, sectors.length);
+        int count = Math.toIntExact((lastSector - firstSector + 1) * SimDisk.SECTOR_BYTES);
+        byte[] sectors = seen.bytes(firstSector * SimDisk.SECTOR_BYTES, count);
         int from = (int) (position % SimDisk.SECTOR_BYTES);
         var write = new PendingChange.Write(order, firstSector, sectors, from, from + bytes.length);
         pending.add(write);

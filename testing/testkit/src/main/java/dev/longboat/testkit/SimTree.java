@@ -39,16 +39,9 @@ final class SimTree {
     Optional<SimNode> find(String name) {
         SimNode node = root;
         for (String part : parts(name)) {
-            if (!(node instanceof SimDirectory directory)) {
-                return Optional.empty();
-            }
-            SimNode next = directory.seen.get(part);
-            if (next == null) {
-                return Optional.empty();
-            }
-            node = next;
+            node = node instanceof SimDirectory directory ? directory.seen.get(part) : null;
         }
-        return Optional.of(node);
+        return Optional.ofNullable(node);
     }
 
     SimInode file(String name) throws FileSystemException {
@@ -67,9 +60,8 @@ final class SimTree {
 
     /// Returns the directory that contains `name`, or would contain it.
     SimDirectory parent(String name) throws FileSystemException {
-        int slash = name.lastIndexOf('/');
         try {
-            return directory(slash < 0 ? "" : name.substring(0, slash));
+            return directory(parentName(name));
         } catch (NoSuchFileException _) {
             throw new NoSuchFileException(name);
         }
@@ -77,6 +69,10 @@ final class SimTree {
 
     static String lastPart(String name) {
         return name.substring(name.lastIndexOf('/') + 1);
+    }
+
+    private static String parentName(String name) {
+        return name.substring(0, Math.max(0, name.lastIndexOf('/')));
     }
 
     private static List<String> parts(String name) {
@@ -94,29 +90,12 @@ final class SimTree {
 
     /// Adds a file as if it had always been there, with the directories that it needs.
     void put(String name, SimInode inode) {
-        int slash = name.lastIndexOf('/');
-        SimDirectory parent = put(slash < 0 ? "" : name.substring(0, slash));
-        String last = lastPart(name);
-        if (parent.seen.put(last, inode) instanceof SimInode old) {
-            old.linked(-1);
-        }
-        if (parent.durable.put(last, inode) instanceof SimInode old) {
-            old.durablyLinked(-1);
-        }
-        inode.linked(1);
-        inode.durablyLinked(1);
+        put(parentName(name)).set(lastPart(name), Optional.of(inode));
     }
 
     /// Removes the name of a file as if it had never been there.
     void erase(String name) {
-        SimDirectory parent = (SimDirectory)
-                find(name.substring(0, Math.max(0, name.lastIndexOf('/')))).orElseThrow();
-        if (parent.seen.remove(lastPart(name)) instanceof SimInode old) {
-            old.linked(-1);
-        }
-        if (parent.durable.remove(lastPart(name)) instanceof SimInode old) {
-            old.durablyLinked(-1);
-        }
+        ((SimDirectory) find(parentName(name)).orElseThrow()).set(lastPart(name), Optional.empty());
     }
 
     /// Adds a directory as if it had always been there, with the directories that it needs.
@@ -135,16 +114,7 @@ final class SimTree {
 
     /// Changes names. The process sees this at once, and a crash may lose it.
     void change(PendingChange.Names names) {
-        for (PendingChange.Entry entry : names.entries()) {
-            Map<String, SimNode> seen = entry.directory().seen;
-            if (seen.get(entry.name()) instanceof SimInode old) {
-                old.linked(-1);
-            }
-            put(seen, entry);
-            if (entry.node().orElse(null) instanceof SimInode inode) {
-                inode.linked(1);
-            }
-        }
+        names.entries().forEach(entry -> entry.directory().setSeen(entry.name(), entry.node()));
         pending.add(names);
     }
 
@@ -160,16 +130,7 @@ final class SimTree {
     /// before them.
     void sync(SimDirectory directory) {
         for (PendingChange.Names names : takeUpTo(directory)) {
-            for (PendingChange.Entry entry : names.entries()) {
-                Map<String, SimNode> durable = entry.directory().durable;
-                if (durable.get(entry.name()) instanceof SimInode old) {
-                    old.durablyLinked(-1);
-                }
-                put(durable, entry);
-                if (entry.node().orElse(null) instanceof SimInode inode) {
-                    inode.durablyLinked(1);
-                }
-            }
+            names.entries().forEach(entry -> entry.directory().setDurable(entry.name(), entry.node()));
         }
     }
 
@@ -179,8 +140,7 @@ final class SimTree {
     }
 
     private List<PendingChange.Names> takeUpTo(SimDirectory directory) {
-        Set<SimDirectory> touched = new HashSet<>();
-        touched.add(directory);
+        Set<SimDirectory> touched = new HashSet<>(Set.of(directory));
         List<PendingChange.Names> taken = new ArrayList<>();
         for (int at = pending.size() - 1; at >= 0; at--) {
             PendingChange.Names names = pending.get(at);
@@ -190,10 +150,6 @@ final class SimTree {
             }
         }
         return taken;
-    }
-
-    private static void put(Map<String, SimNode> entries, PendingChange.Entry entry) {
-        entry.node().ifPresentOrElse(node -> entries.put(entry.name(), node), () -> entries.remove(entry.name()));
     }
 
     /// Visits each file that has a name, once.
@@ -232,7 +188,8 @@ final class SimTree {
             boolean kept = wanted && names.entries().stream().noneMatch(entry -> cutOff.contains(sequenceOf(entry)));
             for (PendingChange.Entry entry : names.entries()) {
                 if (kept) {
-                    put(entriesOf(entry.directory()), entry);
+                    entriesOf(entry.directory())
+                            .compute(entry.name(), (_, _) -> entry.node().orElse(null));
                 } else {
                     cutOff.add(sequenceOf(entry));
                 }
@@ -267,12 +224,7 @@ final class SimTree {
                     };
                     copies.put(node, twin);
                 }
-                if (twin instanceof SimInode inode) {
-                    inode.linked(1);
-                    inode.durablyLinked(1);
-                }
-                copy.seen.put(name, twin);
-                copy.durable.put(name, twin);
+                copy.set(name, Optional.of(twin));
             });
             return copy;
         }

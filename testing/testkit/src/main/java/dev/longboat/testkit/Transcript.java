@@ -2,6 +2,7 @@ package dev.longboat.testkit;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /// A list of the calls to a disk, one line for each, for golden tests. After a crash, the same
 /// transcript can continue on the disk that the crash left.
@@ -54,8 +55,6 @@ public final class Transcript {
     /// Returns all lines, each with a line break at its end.
     @Override
     public synchronized String toString() {
-        var text = new StringBuilder();
-        lines.forEach(line -> text.append(line).append('\n'));
-        return text.toString();
+        return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
     }
 }
