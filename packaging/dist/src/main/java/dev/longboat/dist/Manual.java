@@ -95,12 +95,8 @@ record Manual(Path checkout, Map<String, String> places, boolean linksDirectorie
         Path directory = place(page).orElseThrow().resolveSibling("");
         return place(linked)
                 .filter(_ -> linksDirectories || !Files.isDirectory(checkout.resolve(linked)))
-                .map(place -> "%s[%s](%s%s)"
-                        .formatted(
-                                link.group("image"),
-                                link.group("text"),
-                                directory.relativize(place),
-                                link.group("anchor")))
+                .map(place -> directory.relativize(place) + link.group("anchor"))
+                .map(target -> link.group("image") + "[" + link.group("text") + "](" + target + ")")
                 .orElse(link.group("text"));
     }
 

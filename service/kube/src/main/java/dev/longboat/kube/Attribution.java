@@ -82,7 +82,7 @@ record Attribution(String name, boolean isController) {
     }
 
     private static Stream<JsonNode> entries(KubeObject object) {
-        return object.tree().at("/metadata/managedFields").valueStream();
+        return object.elements("/metadata/managedFields");
     }
 
     private static List<String> identity(JsonNode entry) {

@@ -61,9 +61,7 @@ final class Candidates {
 
     /// Returns the last version of the same object that passes a test.
     Candidate last(Candidate then, Predicate<KubeObject> isWanted) {
-        if (lastChange(then.key())
-                .filter(last -> last.ordinal() == then.ordinal())
-                .isPresent()) {
+        if (lastChange(then.key()).stream().anyMatch(last -> last.ordinal() == then.ordinal())) {
             return then;
         }
         return storage.history(then.key().key(), Long.MAX_VALUE)

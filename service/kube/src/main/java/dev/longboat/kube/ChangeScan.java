@@ -113,12 +113,8 @@ final class ChangeScan {
     private void read(String from, String to, long until, Observer observer) {
         read(from, to, start, until, observer);
         for (String folder : withoutContext) {
-            read(
-                    Collections.max(List.of(from, folder)),
-                    Collections.min(List.of(to, folder + Character.MAX_VALUE)),
-                    moment,
-                    until,
-                    observer);
+            String first = Collections.max(List.of(from, folder));
+            read(first, Collections.min(List.of(to, folder + Character.MAX_VALUE)), moment, until, observer);
         }
     }
 
@@ -297,8 +293,7 @@ final class ChangeScan {
     /// Whether controllers make and delete such objects in their everyday work.
     private static boolean comesAndGoes(ObjectKey key, KubeObject object) {
         return (object.hasController() && key.isIn("replicasets", "controllerrevisions", "jobs"))
-                || object.tree().at("/metadata/ownerReferences").findValuesAsString("kind").stream()
-                        .anyMatch(Set.of("Pod", "Node")::contains);
+                || object.ofOwners("kind").stream().anyMatch(Set.of("Pod", "Node")::contains);
     }
 
     private static boolean isInEveryNamespace(ObjectKey key) {
@@ -319,9 +314,7 @@ final class ChangeScan {
                 .flatMap(object -> object.owners().stream())
                 .flatMap(owner -> owner.key().stream()
                         .flatMap(key -> deletionsOf(key).stream())
-                        .filter(above -> above.before
-                                .filter(it -> owner.accepts(it.uid()))
-                                .isPresent()));
+                        .filter(above -> above.before.stream().anyMatch(it -> owner.accepts(it.uid()))));
         deletion.cause = Stream.concat(ofContainers, ofOwners)
                 .filter(above -> above.revision() < deletion.revision() || sharesGap(deletion, above))
                 .filter(above ->

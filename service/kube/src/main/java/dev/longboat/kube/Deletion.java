@@ -56,13 +56,8 @@ record Deletion(ObjectKey root, long moment, long end, boolean isChosen) {
                 throw new KubeException(Reason.NEEDS_MOMENT.of(root));
             } else {
                 // In a gap, its dependents may have been deleted before it.
-                return new Deletion(
-                        root,
-                        Math.max(
-                                version.revision(),
-                                gaps.containing(start).map(CopyGap::after).orElse(start - 1)),
-                        end,
-                        false);
+                long moment = gaps.containing(start).map(CopyGap::after).orElse(start - 1);
+                return new Deletion(root, Math.max(version.revision(), moment), end, false);
             }
         }
         if (start > 0) {

@@ -107,11 +107,7 @@ final class DeletionLosses {
                 || storage.history(dependent.key().key(), Long.MAX_VALUE)
                         .filter(version -> version.createRevision() == dependent.createRevision())
                         .limit(1)
-                        .anyMatch(last -> KubeObject.of(last)
-                                .tree()
-                                .at("/metadata/ownerReferences")
-                                .findValuesAsString("uid")
-                                .contains(owner.uid()));
+                        .anyMatch(last -> KubeObject.of(last).ofOwners("uid").contains(owner.uid()));
     }
 
     private void decide(Candidate member) {

@@ -122,13 +122,8 @@ final class Difference {
             proposeLabels();
             draft.leave(object.key(), staying);
         } else {
-            add(
-                    new Item(
-                            object.key(),
-                            action,
-                            present.fieldsAt(free, old),
-                            Optional.of(staying).filter(_ -> !fixed.isEmpty())),
-                    free);
+            Optional<Notice> remark = fixed.isEmpty() ? Optional.empty() : Optional.of(staying);
+            add(new Item(object.key(), action, present.fieldsAt(free, old), remark), free);
         }
     }
 

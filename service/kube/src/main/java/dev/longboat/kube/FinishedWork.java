@@ -63,12 +63,7 @@ record FinishedWork(Draft draft) {
     }
 
     private static Optional<JsonNode> end(KubeObject object) {
-        return object.tree()
-                .at("/status/conditions")
-                .valueStream()
-                .filter(it -> ENDS.contains(it.path("type").asString(""))
-                        && it.path("status").asString("").equals("True"))
-                .findFirst();
+        return object.conditions(ENDS).findFirst();
     }
 
     /// Whether a Pod has ended only because it was deleted. The kubelet gives it a final phase too.
@@ -112,12 +107,12 @@ record FinishedWork(Draft draft) {
     /// Whether a Job had outlived its `ttlSecondsAfterFinished` at a time.
     static boolean hasExpired(KubeObject job, Instant time) {
         JsonNode ttl = job.tree().at("/spec/ttlSecondsAfterFinished");
-        return ttl.isNumber()
-                && end(job).filter(it -> it.path("lastTransitionTime")
-                                        .asString("")
-                                        .compareTo(Instant.ofEpochSecond(time.getEpochSecond() - ttl.asInt(0))
-                                                .toString())
-                                <= 0)
-                        .isPresent();
+        if (!ttl.isNumber()) {
+            return false;
+        }
+        String latest =
+                Instant.ofEpochSecond(time.getEpochSecond() - ttl.asInt(0)).toString();
+        return end(job).stream()
+                .anyMatch(it -> it.path("lastTransitionTime").asString("").compareTo(latest) <= 0);
     }
 }

@@ -40,10 +40,7 @@ record FixedFields(ObjectKey key, KubeObject old, KubeObject present, KubeObject
             case "rolebindings", "clusterrolebindings" -> differs("/roleRef");
             case "pods", "jobs" -> differs("/metadata/uid");
             case ObjectKey.SERVICES -> differs("/spec/clusterIP") && !(hasAddress(old) && hasAddress(present));
-            default ->
-                present.notice()
-                        .filter(it -> it.reason() == Reason.UNKNOWN_SCHEMA)
-                        .isPresent();
+            default -> present.hasNotice(Reason.UNKNOWN_SCHEMA);
         };
     }
 
@@ -58,9 +55,7 @@ record FixedFields(ObjectKey key, KubeObject old, KubeObject present, KubeObject
     /// Whether the definition compares the field with its old value, by a rule that has `oldSelf`.
     private boolean hasTransitionRule(List<String> path) {
         JsonNode schema = definition
-                .tree()
-                .at("/spec/versions")
-                .valueStream()
+                .elements("/spec/versions")
                 .filter(version -> present.text("/apiVersion")
                                 .endsWith("/" + version.path("name").asString(""))
                         && version.has("schema"))

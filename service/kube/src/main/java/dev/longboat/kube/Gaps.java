@@ -1,6 +1,7 @@
 package dev.longboat.kube;
 
 import dev.longboat.etcdproto.internal.copy.StandIns;
+import dev.longboat.etcdproto.internal.copy.StoredKey;
 import dev.longboat.kube.Notice.Reason;
 import java.time.Instant;
 import java.util.List;
@@ -33,12 +34,10 @@ public record Gaps(List<CopyGap> all) {
     /// Returns the stand-ins of the storage that has these gaps. A caller who may not read the
     /// losses gets none, and cannot write to etcd.
     public StandIns standIns(Storage storage, StandIns.History history) {
+        List<StoredKey> losses = new Outages(storage).folder(StandIns.FOLDER);
         return new StandIns(
                 all.stream().map(CopyGap::revisions).toList(),
-                new Outages(storage)
-                        .folder(StandIns.FOLDER).stream()
-                                .flatMap(StandIns::decode)
-                                .toList(),
+                losses.stream().flatMap(StandIns::decode).toList(),
                 history);
     }
 

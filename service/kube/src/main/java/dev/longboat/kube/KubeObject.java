@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,6 +29,7 @@ public final class KubeObject {
     static final ByteString PROTOBUF = ByteString.copyFromUtf8("k8s\0");
     private static final Pattern ENCRYPTED = Pattern.compile("k8s:enc:(\\w*)");
     private static final int HEADER_BYTES = 32;
+    private static final String OWNERS = "/metadata/ownerReferences";
     private static final String LAST_APPLIED = "metadata.annotations.kubectl.kubernetes.io/last-applied-configuration";
 
     private final JsonNode tree;
@@ -107,6 +109,10 @@ public final class KubeObject {
         return notice;
     }
 
+    boolean hasNotice(Reason reason) {
+        return notice.filter(it -> it.reason() == reason).isPresent();
+    }
+
     /// Whether Kubernetes has begun to delete it, or Helm to uninstall the release that it records.
     public boolean isTerminating() {
         return tree.path("metadata").hasNonNull("deletionTimestamp")
@@ -115,9 +121,19 @@ public final class KubeObject {
     }
 
     boolean hasController() {
-        return tree.at("/metadata/ownerReferences")
-                .valueStream()
-                .anyMatch(owner -> owner.path("controller").asBoolean(false));
+        return elements(OWNERS).anyMatch(owner -> owner.path("controller").asBoolean(false));
+    }
+
+    /// Returns one field of each owner reference.
+    List<String> ofOwners(String field) {
+        return tree.at(OWNERS).findValuesAsString(field);
+    }
+
+    /// Returns its conditions that hold and have one of some types.
+    Stream<JsonNode> conditions(Set<String> types) {
+        return elements("/status/conditions")
+                .filter(it -> types.contains(it.path("type").asString(""))
+                        && it.path("status").asString("").equals("True"));
     }
 
     /// Whether it has values that are masked until they are asked for.
@@ -185,6 +201,11 @@ public final class KubeObject {
     /// Returns the text at a JSON pointer; empty if there is none.
     String text(String pointer) {
         return tree.at(pointer).asString("");
+    }
+
+    /// Returns the elements of the list at a JSON pointer.
+    Stream<JsonNode> elements(String pointer) {
+        return tree.at(pointer).valueStream();
     }
 
     String uid() {

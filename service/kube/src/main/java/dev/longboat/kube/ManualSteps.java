@@ -3,6 +3,7 @@ package dev.longboat.kube;
 import dev.longboat.kube.Notice.Reason;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
@@ -56,10 +57,7 @@ final class ManualSteps {
                 isStateful ? "/status/updateRevision" : "/metadata/annotations/" + StoredObject.TEMPLATE_GENERATION);
         try (Stream<Version> pods = draft.target.currentIn("pods/" + step.key().namespace() + "/")) {
             return pods.map(KubeObject::of)
-                    .filter(pod -> pod.tree()
-                            .at("/metadata/ownerReferences")
-                            .findValuesAsString("uid")
-                            .contains(set.uid()))
+                    .filter(pod -> pod.ofOwners("uid").contains(set.uid()))
                     .filter(pod -> !pod.isTerminating() && !pod.text(label).equals(wanted))
                     .filter(pod -> isManual || (isStateful && !isReady(pod)))
                     .map(pod -> Notice.quoted(pod.text("/metadata/name")))
@@ -68,10 +66,6 @@ final class ManualSteps {
     }
 
     private static boolean isReady(KubeObject pod) {
-        return pod.tree()
-                .at("/status/conditions")
-                .valueStream()
-                .anyMatch(it -> it.path("type").asString("").equals("Ready")
-                        && it.path("status").asString("").equals("True"));
+        return pod.conditions(Set.of("Ready")).findAny().isPresent();
     }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /// Finds the [Outcome]s of objects in a plan's source, and in the backups that follow it. Confined
 /// to one thread.
@@ -46,18 +47,13 @@ final class OutcomeSearch {
         if (!isRead) {
             others.addAll(after);
         }
-        narrow(
-                after,
-                after.size() / 2,
-                open(objects.stream().filter(it -> known.contains(it.key())).toList()));
-        narrow(
-                others,
-                others.size() / 2,
-                open(objects.stream().filter(it -> !known.contains(it.key())).toList()));
+        narrow(after, after.size() / 2, open(objects, known::contains));
+        narrow(others, others.size() / 2, open(objects, key -> !known.contains(key)));
     }
 
-    private List<Candidate> open(List<Candidate> objects) {
+    private List<Candidate> open(List<Candidate> objects, Predicate<ObjectKey> isMeant) {
         return objects.stream()
+                .filter(object -> isMeant.test(object.key()))
                 .map(object -> Objects.requireNonNull(outcomes.get(object.key())))
                 .filter(outcome -> outcome.outlivesBackup() && !FinishedWork.isFinished(draft.read(outcome.last())))
                 .map(Outcome::last)

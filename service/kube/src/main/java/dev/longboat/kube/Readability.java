@@ -36,20 +36,15 @@ record Readability(Draft draft) {
         for (Step step : draft.steps().stream().filter(Step::isWhole).toList()) {
             Version version = draft.version(step.object());
             KubeObject object = KubeObject.of(version);
-            if (object.notice().filter(it -> it.reason() == Reason.MALFORMED).isPresent()) {
+            if (object.hasNotice(Reason.MALFORMED)) {
                 draft.leave(step.key(), Reason.DAMAGED.of());
-            } else if (object.notice()
-                            .filter(it -> it.reason() == Reason.ENCRYPTED)
-                            .isPresent()
-                    && isForeign.test(version.revision())) {
+            } else if (object.hasNotice(Reason.ENCRYPTED) && isForeign.test(version.revision())) {
                 draft.leave(step.key(), Reason.FOREIGN_KEY.of(format(step.key(), version, object)));
             } else if (isOfDroppedVersion(step.key(), object)) {
                 draft.leave(step.key(), Reason.VERSION_DROPPED.of(object.text("/apiVersion")));
             } else {
-                byFormat.computeIfAbsent(
-                                new Format(step.key().folder(), format(step.key(), version, object)),
-                                _ -> new ArrayList<>())
-                        .add(step.object());
+                Format format = new Format(step.key().folder(), format(step.key(), version, object));
+                byFormat.computeIfAbsent(format, _ -> new ArrayList<>()).add(step.object());
             }
         }
         byFormat.forEach((format, objects) -> successor(

@@ -76,14 +76,10 @@ final class RestorePlanner {
     private void deleted(Losses.Deleted loss, Optional<Version> now) {
         Candidate object = loss.object();
         if (now.isEmpty()) {
-            restore(
-                    loss,
-                    Optional.empty(),
-                    Optional.of(Reason.GAP_VANISHED.of())
-                            .filter(_ -> draft.gaps.hideEndOf(draft.source, object))
-                            .or(loss::remark)
-                            .or(() -> Optional.of(Reason.UNREAD.of())
-                                    .filter(_ -> object.uid().isEmpty())));
+            Optional<Notice> remark =
+                    draft.gaps.hideEndOf(draft.source, object) ? Optional.of(Reason.GAP_VANISHED.of()) : loss.remark();
+            boolean isUnread = remark.isEmpty() && object.uid().isEmpty();
+            restore(loss, Optional.empty(), isUnread ? Optional.of(Reason.UNREAD.of()) : remark);
             return;
         }
         Difference difference = new Difference(draft, object, now.get());
@@ -113,9 +109,8 @@ final class RestorePlanner {
 
     private void restore(Losses.Deleted loss, Optional<String> expected, Optional<Notice> remark) {
         ObjectKey key = loss.object().key();
-        Step step = new Step(
-                loss.object(), new Item(key, Action.RESTORE, List.of(), remark), expected, List.of(), Optional.empty());
-        draft.add(step);
+        Item item = new Item(key, Action.RESTORE, List.of(), remark);
+        draft.add(new Step(loss.object(), item, expected, List.of(), Optional.empty()));
         if (key.isIn(ObjectKey.VOLUMES) || (!options.rerunsFinished() && FinishedWork.concerns(key))) {
             mayHaveEnded.add(loss.last());
         }

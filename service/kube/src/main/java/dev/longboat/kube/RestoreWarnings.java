@@ -35,13 +35,9 @@ final class RestoreWarnings {
         }
         List<Step> whole = steps.stream().filter(Step::isWhole).toList();
         named(whole, ObjectKey.CLAIMS, ObjectKey.VOLUMES).ifPresent(names -> warnings.add(Reason.VOLUMES.of(names)));
-        named(
-                        steps.stream()
-                                .filter(RestoreWarnings::changesWhatPodsUse)
-                                .toList(),
-                        ObjectKey.CLAIMS,
-                        ObjectKey.SECRETS,
-                        "configmaps")
+        List<Step> used =
+                steps.stream().filter(RestoreWarnings::changesWhatPodsUse).toList();
+        named(used, ObjectKey.CLAIMS, ObjectKey.SECRETS, "configmaps")
                 .ifPresent(names -> warnings.add(Reason.RESTART.of(names)));
         addConflicts(draft, warnings);
         return List.copyOf(warnings);
@@ -121,12 +117,10 @@ final class RestoreWarnings {
         }
         List<Address> addresses = new ArrayList<>();
         addresses.add(new Address(Reason.IP_TAKEN, service.text("/spec/clusterIP")));
-        service.tree()
-                .at("/spec/clusterIPs")
+        service.elements("/spec/clusterIPs")
                 .forEach(ip -> addresses.add(new Address(Reason.IP_TAKEN, ip.asString(""))));
         addresses.add(new Address(Reason.PORT_TAKEN, service.text("/spec/healthCheckNodePort")));
-        service.tree()
-                .at("/spec/ports")
+        service.elements("/spec/ports")
                 .forEach(port -> addresses.add(
                         new Address(Reason.PORT_TAKEN, port.path("nodePort").asString(""))));
         addresses.removeIf(

@@ -28,10 +28,9 @@ final class SpanLosses {
     }
 
     private static Set<Change> originsOfBurst(List<Change> changes, long first, long last) {
-        return BurstGrouping.of(changes.stream()
-                        .filter(it -> it.origin().revision() <= last)
-                        .toList())
-                .stream()
+        List<Change> begun =
+                changes.stream().filter(it -> it.origin().revision() <= last).toList();
+        return BurstGrouping.of(begun).stream()
                 .filter(group -> group.stream().anyMatch(change -> change.revision() == first))
                 .flatMap(List::stream)
                 .map(Change::origin)
@@ -43,10 +42,9 @@ final class SpanLosses {
         List<Change> changes = span.isBurst()
                 ? ChangeScan.inContext(storage, after, span.until(), span.selection(), observer)
                 : ChangeScan.of(storage, after, span.until(), span.selection(), observer);
-        return new SpanLosses(storage, span, changes)
-                .find(changes.stream()
-                        .filter(change -> change.revision() > after)
-                        .toList());
+        List<Change> later =
+                changes.stream().filter(it -> it.revision() > after).toList();
+        return new SpanLosses(storage, span, changes).find(later);
     }
 
     private Losses find(List<Change> changes) {
@@ -149,12 +147,10 @@ final class SpanLosses {
                     .findFirst()
                     .map(first -> Reason.EDITED_BEFORE.of(key.command("undo") + " --after-rev " + (first.revision() - 1)
                             + " --until-rev " + edits.getLast().revision()));
-            losses.wanted.add(new Losses.Deleted(
-                    intact,
-                    last,
-                    namesake.or(() -> remark)
-                            .or(() -> Optional.of(Reason.SHORT_LIVED.of())
-                                    .filter(_ -> intact.createRevision() > losses.moment))));
+            Optional<Notice> young =
+                    Optional.of(Reason.SHORT_LIVED.of()).filter(_ -> intact.createRevision() > losses.moment);
+            losses.wanted.add(
+                    new Losses.Deleted(intact, last, namesake.or(() -> remark).or(() -> young)));
         } else if (key.isPlainData()) {
             losses.wanted.add(new Losses.Deleted(
                     beforeUninstall(deletion, intact).orElse(intact),
@@ -202,14 +198,14 @@ final class SpanLosses {
             losses.leave(key, Reason.SECRET_EDIT.of(span.command() + " " + key.arguments()));
         } else {
 
+            List<Change> others = since.stream().filter(it -> !isMeant(it)).toList();
+            long end = edits.getLast().revision();
             losses.wanted.add(new Losses.Edited(
                     before.get(),
                     edits.getLast().after.orElseThrow(),
                     paths(edits.stream()),
-                    paths(since.stream().filter(change -> !isMeant(change))),
-                    paths(since.stream()
-                            .filter(change -> !isMeant(change)
-                                    && change.revision() < edits.getLast().revision())),
+                    paths(others.stream()),
+                    paths(others.stream().filter(change -> change.revision() < end)),
                     since.stream().flatMap(change -> change.followUp.stream()).reduce(Change.ControllerWrites::then)));
         }
     }

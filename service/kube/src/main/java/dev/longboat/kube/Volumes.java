@@ -84,14 +84,11 @@ record Volumes(Draft draft) {
         return !name.equals(claim.name())
                 && IntStream.range(1, name.length() - 1)
                         .filter(dash -> name.charAt(dash) == '-')
-                        .anyMatch(dash -> draft.afterwards(
-                                        new ObjectKey("statefulsets", claim.namespace(), name.substring(dash + 1)))
-                                .tree()
-                                .at("/spec/volumeClaimTemplates")
-                                .valueStream()
-                                .anyMatch(template -> template.at("/metadata/name")
-                                        .asString("")
-                                        .equals(name.substring(0, dash))));
+                        .mapToObj(dash -> new ObjectKey("statefulsets", claim.namespace(), name.substring(dash + 1)))
+                        .anyMatch(set -> draft.afterwards(set)
+                                .elements("/spec/volumeClaimTemplates")
+                                .anyMatch(it ->
+                                        name.equals(it.at("/metadata/name").asString("") + "-" + set.name())));
     }
 
     /// Returns the claim without which a volume would be reclaimed at once.

@@ -56,13 +56,10 @@ record WirePart(int number, Field content, @Nullable Descriptor type, boolean is
         } else if (type != null) {
             for (Map.Entry<Integer, Field> each : fields(bytes()).asMap().entrySet()) {
                 FieldDescriptor known = type.findFieldByNumber(each.getKey());
+                Descriptor inner = known == null ? null : branchType(known);
                 children.put(
                         known == null ? "#" + each.getKey() : known.getName(),
-                        new WirePart(
-                                each.getKey(),
-                                each.getValue(),
-                                known == null ? null : branchType(known),
-                                known != null));
+                        new WirePart(each.getKey(), each.getValue(), inner, known != null));
             }
         }
         return children;

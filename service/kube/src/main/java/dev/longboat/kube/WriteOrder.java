@@ -41,13 +41,10 @@ final class WriteOrder {
 
     private WriteOrder(List<Step> steps) {
         for (Step step : steps) {
-            ObjectKey key = step.object().key();
-            open.put(key, step);
-            step.object()
-                    .ownerKeys()
-                    .forEach(owner -> dependents
-                            .computeIfAbsent(owner, _ -> new ArrayList<>())
-                            .add(key));
+            open.put(step.key(), step);
+            for (ObjectKey owner : step.object().ownerKeys()) {
+                dependents.computeIfAbsent(owner, _ -> new ArrayList<>()).add(step.key());
+            }
         }
     }
 
@@ -73,9 +70,7 @@ final class WriteOrder {
         List<Step> family = new ArrayList<>();
         takeWithOwners(member, family);
         for (int i = 0; i < family.size(); i++) {
-            dependents
-                    .getOrDefault(family.get(i).object().key(), List.of())
-                    .forEach(key -> takeWithOwners(key, family));
+            dependents.getOrDefault(family.get(i).key(), List.of()).forEach(key -> takeWithOwners(key, family));
         }
         return family;
     }
@@ -90,7 +85,7 @@ final class WriteOrder {
 
     /// A family goes by its first owner, unless it has a namespace.
     private static Stage stageOfFamily(List<Step> family) {
-        if (family.stream().anyMatch(step -> step.object().key().isIn(ObjectKey.NAMESPACES))) {
+        if (family.stream().anyMatch(step -> step.key().isIn(ObjectKey.NAMESPACES))) {
             return Stage.NAMESPACE;
         }
         Candidate first = family.getFirst().object();
