@@ -59,12 +59,9 @@ final class AllExperiments implements Callable<Integer> {
         for (int i = 0; i < parts.size(); i++) {
             Plan.Part part = parts.get(i);
             if (!isDone(part, results)) {
-                int secondsLeft = parts.subList(i, parts.size()).stream()
-                        .mapToInt(Plan.Part::seconds)
-                        .sum();
                 System.out.printf(
                         "%n## Part %d of %d, about %s to go: lbbench %s%n%n",
-                        i + 1, parts.size(), clock(secondsLeft), part.command());
+                        i + 1, parts.size(), estimate(parts.subList(i, parts.size())), part.command());
                 worst = Math.max(worst, run(part, results));
             }
         }
@@ -102,7 +99,7 @@ final class AllExperiments implements Callable<Integer> {
     }
 
     private static Rows runs(Plan.Part part, Results results) throws IOException {
-        return results.rows(Sheet.PARTS).where(row -> row.has(identity(part)));
+        return results.rows(Sheet.PARTS).where(identity(part));
     }
 
     private static Row identity(Plan.Part part) {
@@ -131,9 +128,12 @@ final class AllExperiments implements Callable<Integer> {
             rows.add(List.of(
                     part.command(), clock(part.seconds()), runs.isEmpty() ? "not done" : clock(runs.most("seconds"))));
         }
-        rows.add(
-                List.of("all", clock(parts.stream().mapToInt(Plan.Part::seconds).sum()), clock(taken)));
+        rows.add(List.of("all", estimate(parts), clock(taken)));
         return new Grid(List.of("part", "estimate", "took"), rows);
+    }
+
+    private static String estimate(List<Plan.Part> parts) {
+        return clock(parts.stream().mapToInt(Plan.Part::seconds).sum());
     }
 
     /// Returns a text such as `4:05 min`.

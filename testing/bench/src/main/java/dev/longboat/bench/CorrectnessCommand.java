@@ -12,7 +12,6 @@ import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
-import dev.longboat.rig.PlainVolume;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.Volume;
 import java.util.List;
@@ -70,7 +69,7 @@ final class CorrectnessCommand implements Callable<Integer> {
         Trial trial = new Trial();
         trial.rounds = rounds;
         Tally tally = trial.findings.tally();
-        try (Volume volume = new PlainVolume()) {
+        try (Volume volume = new Volume()) {
             trial.run("SIGKILL under load", Optional.empty(), new CrashLab(volume, Fault.KILL, trial)::run);
             trial.keepIfWanted(volume::keep, volume.data());
         }

@@ -17,7 +17,6 @@ import dev.longboat.bench.sites.SitesLab;
 import dev.longboat.rig.Isolation;
 import dev.longboat.rig.LoopDisk;
 import dev.longboat.rig.LoopDisk.FileSystem;
-import dev.longboat.rig.PlainVolume;
 import dev.longboat.rig.Tool;
 import dev.longboat.rig.Volume;
 import java.util.HashMap;
@@ -108,7 +107,7 @@ final class LabCommand implements Callable<Integer> {
                 inDirectory(
                         "A secure server and other machines",
                         SecureServerLab.missing(),
-                        volume -> new SecureServerLab(volume, trial.findings).run());
+                        volume -> new SecureServerLab(volume, trial).run());
             case CLUSTER ->
                 isolated("A cluster of three under faults", ClusterLab.missing(), new ClusterLab(trial, faults)::run);
             case DAMAGE ->
@@ -126,7 +125,7 @@ final class LabCommand implements Callable<Integer> {
     }
 
     private int inDirectory(String title, Optional<String> missing, Work<Volume> work) throws Exception {
-        return trial.run(title, missing, () -> use(new PlainVolume(), work));
+        return trial.run(title, missing, () -> use(new Volume(), work));
     }
 
     private int onDisk(String title, long mib, Work<LoopDisk> work) throws Exception {
@@ -137,7 +136,7 @@ final class LabCommand implements Callable<Integer> {
     private <V extends Volume> void use(V volume, Work<V> work) throws Exception {
         try (volume) {
             work.run(volume);
-            trial.keepIfWanted(volume::keep, volume.log().resolveSibling(""));
+            trial.keepIfWanted(volume::keep, volume.directory());
         }
     }
 

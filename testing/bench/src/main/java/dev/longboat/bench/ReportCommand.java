@@ -18,13 +18,13 @@ import dev.longboat.bench.results.Tables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -110,19 +110,12 @@ final class ReportCommand implements Callable<Integer> {
     }
 
     private static String report(Map<String, String> facts, Map<String, String> titles, Map<String, Grid> tables) {
-        Grid known = new Grid(
-                List.of("fact", ""),
-                facts.entrySet().stream()
-                        .map(fact -> List.of(fact.getKey(), fact.getValue()))
-                        .toList());
-        Stream<String> start = Stream.concat(Stream.of("# Longboat: the experiments", ""), known.markdown().stream());
-        Stream<String> pictures = titles.entrySet().stream()
-                .map(plot -> "\n" + picture(plot.getValue(), Path.of("plots"), plot.getKey()));
-        Stream<String> rest = tables.entrySet().stream()
-                .flatMap(table -> Stream.concat(
-                        Stream.of("\n## " + table.getKey() + "\n"), table.getValue().markdown().stream()));
-        return String.join(
-                "\n", Stream.of(start, pictures, rest).flatMap(lines -> lines).toList());
+        Grid known = Grid.of("fact", facts, List.of(new Grid.Column<>("", fact -> fact)));
+        List<String> lines = new ArrayList<>(List.of("# Longboat: the experiments", ""));
+        lines.addAll(known.markdown());
+        titles.forEach((name, title) -> lines.add("\n" + picture(title, Path.of("plots"), name)));
+        tables.forEach((name, table) -> lines.add("\n## " + name + "\n\n" + String.join("\n", table.markdown())));
+        return String.join("\n", lines);
     }
 
     private static String picture(String title, Path plots, String name) {

@@ -29,13 +29,11 @@ public sealed class Cluster implements Target permits EtcdCluster {
     }
 
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
-    private final Path directory;
     private final int stopped;
     private volatile Duration startup = Duration.ZERO;
 
     /// @param stopped the exit code of a node after SIGTERM
-    Cluster(Path directory, int stopped) {
-        this.directory = directory;
+    Cluster(int stopped) {
         this.stopped = stopped;
     }
 
@@ -53,16 +51,13 @@ public sealed class Cluster implements Target permits EtcdCluster {
         for (int i = 0; i < NODES; i++) {
             seats.add(Node.Seat.onLoopback(changing.apply(settings(directory, i))));
         }
-        return found(directory, seats);
+        return found(seats);
     }
 
     /// Founds a cluster with a node on each seat, and waits until it is whole.
-    ///
-    /// @param directory the directory below which the data of all nodes lie
-    public static Cluster found(Path directory, List<Node.Seat> seats) throws IOException {
+    public static Cluster found(List<Node.Seat> seats) throws IOException {
         String members = members(i -> seats.get(i).host() + ":" + seats.get(i).peerPort());
-        return new Cluster(directory, 0)
-                .begin(i -> seats.get(i).start(name(i), "--node=" + name(i), "--cluster=" + members));
+        return new Cluster(0).begin(i -> seats.get(i).start(name(i), "--node=" + name(i), "--cluster=" + members));
     }
 
     static String name(int index) {
@@ -163,11 +158,6 @@ public sealed class Cluster implements Target permits EtcdCluster {
     @Override
     public long pid() {
         return pids().getFirst();
-    }
-
-    @Override
-    public Path directory() {
-        return directory;
     }
 
     @Override

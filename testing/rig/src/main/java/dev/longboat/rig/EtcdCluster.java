@@ -12,8 +12,8 @@ import java.util.function.UnaryOperator;
 /// Three nodes of etcd on the loopback interface. Safe for concurrent use, if only one thread
 /// starts and ends nodes.
 public final class EtcdCluster extends Cluster {
-    private EtcdCluster(Path directory) {
-        super(directory, Peer.ETCD.stopped);
+    private EtcdCluster() {
+        super(Peer.ETCD.stopped);
     }
 
     /// Founds a cluster, and waits until it is whole.
@@ -22,7 +22,7 @@ public final class EtcdCluster extends Cluster {
     public static Cluster foundEtcd(Path directory, UnaryOperator<ServerSettings> changing) throws IOException {
         List<Integer> peerPorts = Ports.free(NODES);
         String members = members(i -> "http://127.0.0.1:" + peerPorts.get(i));
-        return new EtcdCluster(directory).begin(i -> {
+        return new EtcdCluster().begin(i -> {
             ServerSettings settings = changing.apply(settings(directory, i));
             int port = Ports.free();
             List<String> options = Peer.etcdOptions(port, peerPorts.get(i), settings.data());

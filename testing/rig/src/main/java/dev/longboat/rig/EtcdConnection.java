@@ -47,7 +47,7 @@ final class EtcdConnection extends StubConnection {
             UnknownFieldSet answer = changes.size() == 1
                     ? call(first.isDelete() ? "DeleteRange" : "Put", request(first))
                     : call("Txn", transaction(changes));
-            return CompletableFuture.completedFuture(new Answer.Done(revision(answer)));
+            return CompletableFuture.completedFuture(new Answer.Done(number(header(answer), 3)));
         } catch (StatusRuntimeException e) {
             return CompletableFuture.completedFuture(new Answer.Unknown(e.toString()));
         }
@@ -55,14 +55,14 @@ final class EtcdConnection extends StubConnection {
 
     private static UnknownFieldSet.Builder request(Change change) {
         UnknownFieldSet.Builder request = of(change.key());
-        change.value().ifPresent(value -> request.addField(2, bytes(UnsafeByteOperations.unsafeWrap(value.bytes()))));
+        change.value().ifPresent(value -> request.addField(2, holding(UnsafeByteOperations.unsafeWrap(value.bytes()))));
         return request;
     }
 
     private static UnknownFieldSet.Builder transaction(List<Change> changes) {
         Field.Builder steps = Field.newBuilder();
         for (Change change : changes) {
-            Field request = bytes(request(change).build().toByteString());
+            Field request = holding(request(change).build().toByteString());
             steps.addLengthDelimited(UnknownFieldSet.newBuilder()
                     .addField(change.isDelete() ? 3 : 2, request)
                     .build()
@@ -83,7 +83,7 @@ final class EtcdConnection extends StubConnection {
 
     @Override
     public void scan(String prefix, BiConsumer<String, Value> pairs) {
-        pairs(below(prefix)).forEach(pair -> pairs.accept(key(pair), value(pair)));
+        pairs(below(prefix)).forEach(pair -> pairs.accept(bytes(pair, 1).toStringUtf8(), value(pair)));
     }
 
     /// Returns whether the node at the other end leads its cluster.
@@ -113,7 +113,7 @@ final class EtcdConnection extends StubConnection {
     }
 
     private static UnknownFieldSet.Builder of(String key) {
-        return UnknownFieldSet.newBuilder().addField(1, bytes(ByteString.copyFromUtf8(key)));
+        return UnknownFieldSet.newBuilder().addField(1, holding(ByteString.copyFromUtf8(key)));
     }
 
     /// Returns the range of all keys that start with `prefix`. It ends before the first key behind
@@ -121,10 +121,10 @@ final class EtcdConnection extends StubConnection {
     private static UnknownFieldSet.Builder below(String prefix) {
         byte[] end = prefix.getBytes(StandardCharsets.UTF_8);
         end[end.length - 1]++;
-        return of(prefix).addField(2, bytes(ByteString.copyFrom(end)));
+        return of(prefix).addField(2, holding(ByteString.copyFrom(end)));
     }
 
-    private static Field bytes(ByteString bytes) {
+    private static Field holding(ByteString bytes) {
         return Field.newBuilder().addLengthDelimited(bytes).build();
     }
 
@@ -138,23 +138,16 @@ final class EtcdConnection extends StubConnection {
         }
     }
 
-    private static long revision(UnknownFieldSet answer) {
-        return number(header(answer), 3);
-    }
-
     private static UnknownFieldSet header(UnknownFieldSet answer) {
-        return message(answer.getField(1).getLengthDelimitedList().getFirst());
-    }
-
-    private static String key(UnknownFieldSet pair) {
-        return pair.getField(1).getLengthDelimitedList().getFirst().toStringUtf8();
+        return message(bytes(answer, 1));
     }
 
     private static Value value(UnknownFieldSet pair) {
-        return pair.hasField(5)
-                ? Value.wrap(
-                        pair.getField(5).getLengthDelimitedList().getFirst().toByteArray())
-                : Value.EMPTY;
+        return pair.hasField(5) ? Value.wrap(bytes(pair, 5).toByteArray()) : Value.EMPTY;
+    }
+
+    private static ByteString bytes(UnknownFieldSet message, int field) {
+        return message.getField(field).getLengthDelimitedList().getFirst();
     }
 
     private static long number(UnknownFieldSet message, int field) {

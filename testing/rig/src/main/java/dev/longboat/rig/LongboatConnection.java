@@ -15,7 +15,6 @@ import dev.longboat.client.Multiplexing;
 import dev.longboat.client.Session;
 import dev.longboat.client.SessionOptions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -187,11 +186,9 @@ public final class LongboatConnection implements Connection {
 
     @Override
     public List<String> keys(String prefix) {
-        List<String> keys = new ArrayList<>();
         try (RangeCursor pairs = client.range(RangeQuery.prefix(prefix).withoutValues())) {
-            pairs.forEachRemaining(pair -> keys.add(pair.key().text()));
+            return pairs.stream().map(pair -> pair.key().text()).toList();
         }
-        return keys;
     }
 
     @Override

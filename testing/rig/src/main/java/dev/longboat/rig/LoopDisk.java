@@ -14,7 +14,7 @@ import java.util.concurrent.locks.LockSupport;
 /// A small file system in an image file behind a loop device, created anew for each store. It needs
 /// root. Confined to the laboratory's thread; unmounted at the end of this process at the latest,
 /// unless SIGKILL ends it.
-public final class LoopDisk implements Volume {
+public final class LoopDisk extends Volume {
     /// A kind of file system, with the command that creates one.
     public enum FileSystem {
         EXT4("mkfs.ext4 -q -F -E nodiscard"),
@@ -24,12 +24,6 @@ public final class LoopDisk implements Volume {
 
         FileSystem(String maker) {
             this.maker = maker;
-        }
-
-        private void make(Path image) throws IOException {
-            List<String> words = new ArrayList<>(List.of(maker.split(" ")));
-            words.add(image.toString());
-            new Tool(words).run();
         }
 
         /// Returns the name of the file system, such as `ext4`.
@@ -88,7 +82,6 @@ public final class LoopDisk implements Volume {
     private static final int UNMOUNTS_MAX = 250;
     private static final long UNMOUNT_PAUSE_NANOS = 20_000_000;
 
-    private final Scratch scratch = new Scratch();
     private final FileSystem kind;
     private final long bytes;
     private final Layer layer;
@@ -122,17 +115,12 @@ public final class LoopDisk implements Volume {
         return mount().resolve("data");
     }
 
-    @Override
-    public Path log() {
-        return scratch.directory().resolve("log");
-    }
-
     private Path mount() {
-        return scratch.directory().resolve("disk");
+        return directory().resolve("disk");
     }
 
     private Path image() {
-        return scratch.directory().resolve("image");
+        return directory().resolve("image");
     }
 
     @Override
@@ -142,7 +130,9 @@ public final class LoopDisk implements Volume {
         try (RandomAccessFile image = new RandomAccessFile(image().toFile(), "rw")) {
             image.setLength(bytes);
         }
-        kind.make(image());
+        List<String> maker = new ArrayList<>(List.of(kind.maker.split(" ")));
+        maker.add(image().toString());
+        new Tool(maker).run();
         mountAgain();
         Files.createDirectories(data());
     }
@@ -205,14 +195,14 @@ public final class LoopDisk implements Volume {
     @Override
     public void keep() {
         kept = true;
-        scratch.keep();
+        super.keep();
     }
 
     @Override
     public void close() throws IOException {
         unmount();
         ExitCleanup.forget(this);
-        scratch.close();
+        super.close();
         if (kept) {
             LOG.log(System.Logger.Level.INFO, "mount -o loop " + image() + " " + mount() + " shows it");
         }

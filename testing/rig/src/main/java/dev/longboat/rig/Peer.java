@@ -13,50 +13,10 @@ import java.util.stream.Stream;
 /// A server of another project that we run beside ours. Immutable.
 public enum Peer {
     /// etcd with a single node. It syncs a write before it answers.
-    ETCD("etcd", "etcd-server", 128 + 15) { // etcd ends by sending SIGTERM to itself.
-        @Override
-        List<String> options(int port, Path data) throws IOException {
-            int peerPort = Ports.free();
-            List<String> options = etcdOptions(port, peerPort, data);
-            options.add("--initial-cluster=default=http://127.0.0.1:" + peerPort);
-            return options;
-        }
-
-        @Override
-        Connection connect(int port) {
-            return new EtcdConnection("127.0.0.1:" + port);
-        }
-
-        @Override
-        String words() {
-            return "--quota-backend-bytes 8589934592 --max-request-bytes 16777216 --auto-compaction-retention"
-                    + " 0, otherwise defaults; an answered put is synced, reads are linearizable; etcdserverpb.KV by"
-                    + " bare gRPC, one connection for each client";
-        }
-    },
+    ETCD("etcd", "etcd-server", 128 + 15), // etcd ends by sending SIGTERM to itself.
 
     /// Redis with a log that is synced before every answer and never rewritten.
-    REDIS("redis-server", "redis-server", 0) {
-        @Override
-        List<String> options(int port, Path data) {
-            List<String> options = new ArrayList<>(
-                    List.of("--bind 127.0.0.1 --appendonly yes --appendfsync always --auto-aof-rewrite-percentage 0"
-                            .split(" ")));
-            options.addAll(List.of("--save", "", "--port", Integer.toString(port), "--dir", data.toString()));
-            return options;
-        }
-
-        @Override
-        Connection connect(int port) {
-            return new RedisConnection(port);
-        }
-
-        @Override
-        String words() {
-            return "appendonly yes, appendfsync always, save \"\", auto-aof-rewrite-percentage 0; Jedis, one connection"
-                    + " for each client";
-        }
-    };
+    REDIS("redis-server", "redis-server", 0);
 
     /// After how many entries etcd 3.4 and 3.5 take a snapshot by default.
     private static final int ETCD_SNAPSHOT_ENTRIES = 100_000;
@@ -74,7 +34,23 @@ public enum Peer {
     }
 
     /// Returns the options with which to start the server on an existing directory.
-    abstract List<String> options(int port, Path data) throws IOException;
+    List<String> options(int port, Path data) throws IOException {
+        return switch (this) {
+            case ETCD -> {
+                int peerPort = Ports.free();
+                List<String> options = etcdOptions(port, peerPort, data);
+                options.add("--initial-cluster=default=http://127.0.0.1:" + peerPort);
+                yield options;
+            }
+            case REDIS -> {
+                List<String> options = new ArrayList<>(
+                        List.of("--bind 127.0.0.1 --appendonly yes --appendfsync always --auto-aof-rewrite-percentage 0"
+                                .split(" ")));
+                options.addAll(List.of("--save", "", "--port", Integer.toString(port), "--dir", data.toString()));
+                yield options;
+            }
+        };
+    }
 
     /// Returns the options of a node of etcd, to which the caller may add more.
     static List<String> etcdOptions(int port, int peerPort, Path data) {
@@ -92,10 +68,25 @@ public enum Peer {
                 "--log-level=error"));
     }
 
-    abstract Connection connect(int port);
+    Connection connect(int port) {
+        return switch (this) {
+            case ETCD -> new EtcdConnection("127.0.0.1:" + port);
+            case REDIS -> new RedisConnection(port);
+        };
+    }
 
     /// Describes for a reader how the server is run.
-    abstract String words();
+    private String words() {
+        return switch (this) {
+            case ETCD ->
+                "--quota-backend-bytes 8589934592 --max-request-bytes 16777216 --auto-compaction-retention"
+                        + " 0, otherwise defaults; an answered put is synced, reads are linearizable; etcdserverpb.KV by"
+                        + " bare gRPC, one connection for each client";
+            case REDIS ->
+                "appendonly yes, appendfsync always, save \"\", auto-aof-rewrite-percentage 0; Jedis, one connection"
+                        + " for each client";
+        };
+    }
 
     /// Returns the file of the server: the one that a property such as `longboat.bench.etcd` names,
     /// or else the one that `scripts/etcd-tool` or `scripts/tool` has installed, or else the one on

@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import java.util.List;
 import java.util.stream.Stream;
 
 /// A directory for one measurement, removed when closed or when the process ends. Confined to the
@@ -69,12 +68,10 @@ public final class Scratch implements Closeable {
     /// Removes a directory and everything in it, if it exists.
     public static void remove(Path directory) throws IOException {
         if (Files.exists(directory)) {
-            List<Path> deepestFirst;
             try (Stream<Path> paths = Files.walk(directory)) {
-                deepestFirst = paths.sorted(Comparator.reverseOrder()).toList();
-            }
-            for (Path path : deepestFirst) {
-                Files.deleteIfExists(path);
+                for (Path deepest : paths.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.deleteIfExists(deepest);
+                }
             }
         }
     }

@@ -143,7 +143,7 @@ public final class ServerProcess implements Target {
         return child.pid();
     }
 
-    @Override
+    /// Returns the directory of its store.
     public Path directory() {
         return directory;
     }

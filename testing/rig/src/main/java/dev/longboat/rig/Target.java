@@ -2,7 +2,6 @@ package dev.longboat.rig;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -16,9 +15,6 @@ public interface Target extends Closeable {
     default List<Long> pids() {
         return List.of(pid());
     }
-
-    /// Returns the directory of the store's data.
-    Path directory();
 
     /// Returns the time from the start of the store to its first served read.
     Duration startup();

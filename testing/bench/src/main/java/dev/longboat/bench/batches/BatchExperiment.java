@@ -4,7 +4,6 @@ import dev.longboat.bench.load.Bytes;
 import dev.longboat.bench.results.Facts;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
-import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.EmbeddedEngine;
@@ -69,8 +68,7 @@ public final class BatchExperiment {
             for (int run = 1; run <= options.runs; run++) {
                 for (Build system : systems) {
                     Row cell = shape.with("system", system.name).with("trial", run);
-                    Rows known = results.rows(Sheet.BATCHES).where(row -> row.has(cell));
-                    if (known.where("job", options.until).isEmpty()) {
+                    if (!results.has(Sheet.BATCHES, cell.with("job", options.until))) {
                         results.forget(Sheet.BATCHES, row -> row.has(cell));
                         System.err.println(system.name + ", run " + run + " of " + options.runs);
                         try {
@@ -84,8 +82,7 @@ public final class BatchExperiment {
             }
             System.out.println("\n" + pairs.count() + " pairs of " + pairs.keyBytes() + " and " + pairs.valueBytes()
                     + " bytes; " + extent() + ":");
-            BatchTable.of(results.rows(Sheet.BATCHES).where(row -> row.has(shape)))
-                    .print();
+            BatchTable.of(results.rows(Sheet.BATCHES).where(shape)).print();
         }
         Files.createDirectories(results.directory());
         Facts.write(results, name, extent(), List.of());

@@ -4,7 +4,7 @@ import dev.longboat.bench.load.ResidentMemory;
 import dev.longboat.bench.load.Usage;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -109,11 +109,8 @@ public final class BatchRun {
             case LOAD_SORTED -> writes(all, pairs::sortedHead, LOADED);
         };
         AtomicLong next = new AtomicLong();
-        List<Callable<Boolean>> workers = new ArrayList<>();
-        for (int i = 0; i < threads; i++) {
-            workers.add(() -> work.takeShares(next));
-        }
-        for (Future<Boolean> worker : pool.invokeAll(workers)) {
+        Callable<Boolean> taking = () -> work.takeShares(next);
+        for (Future<Boolean> worker : pool.invokeAll(Collections.nCopies(threads, taking))) {
             var _ = worker.get();
         }
     }

@@ -80,13 +80,8 @@ public final class BatchTable {
         }
         Stream<Figure> times = Stream.of(BatchJob.values())
                 .map(job -> new Figure(job.title() + ", s", jobs -> sum(jobs.where("job", job), "seconds")));
-        return new Grid(
-                header,
-                sizes.isEmpty()
-                        ? List.of()
-                        : Stream.concat(times, COSTS.stream())
-                                .map(figure -> line(figure, sizes))
-                                .toList());
+        Stream<Figure> all = sizes.isEmpty() ? Stream.empty() : Stream.concat(times, COSTS.stream());
+        return new Grid(header, all.map(figure -> line(figure, sizes)).toList());
     }
 
     private static List<String> line(Figure figure, List<Rows> sizes) {

@@ -1,38 +1,17 @@
 package dev.longboat.bench.batches;
 
+import dev.longboat.bench.systems.RocksDb;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
-import org.rocksdb.LRUCache;
-import org.rocksdb.Options;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
 
-/// RocksDB with its defaults, Bloom filters and a block cache. Safe for concurrent use.
-final class RocksDbBatches implements BatchStore {
-    private static final long CACHE_BYTES = 384L << 20;
-    private static final int BLOOM_BITS = 10;
-
-    static {
-        RocksDB.loadLibrary();
-    }
-
-    private final LRUCache cache = new LRUCache(CACHE_BYTES);
-    private final BloomFilter filter = new BloomFilter(BLOOM_BITS);
-    private final WriteOptions synced = new WriteOptions().setSync(true);
-    private final Options options = new Options()
-            .setCreateIfMissing(true)
-            .setTableFormatConfig(
-                    new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
-    private final RocksDB db;
-
+/// RocksDB with the settings that it has in all experiments. Safe for concurrent use.
+final class RocksDbBatches extends RocksDb implements BatchStore {
     RocksDbBatches(Path directory) throws RocksDBException {
-        db = RocksDB.open(options, directory.toString());
+        super(directory);
     }
 
     @Override
@@ -72,14 +51,5 @@ final class RocksDbBatches implements BatchStore {
             }
             pairs.status();
         }
-    }
-
-    @Override
-    public void close() {
-        db.close();
-        synced.close();
-        options.close();
-        filter.close();
-        cache.close();
     }
 }

@@ -1,5 +1,6 @@
 package dev.longboat.bench.batches;
 
+import dev.longboat.bench.load.Dataset;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -100,7 +101,7 @@ public record SortedPairs(long count, int keyBytes, int valueBytes, long seed) {
         byte[] bytes = new byte[size];
         long word = first;
         int at = 0;
-        for (; at + Long.BYTES <= size; at += Long.BYTES, word = mix(first + at * GOLDEN)) {
+        for (; at + Long.BYTES <= size; at += Long.BYTES, word = Dataset.scatter(first + at * GOLDEN)) {
             LONGS.set(bytes, at, word);
         }
         for (; at < size; at++, word >>>= Byte.SIZE) {
@@ -116,7 +117,7 @@ public record SortedPairs(long count, int keyBytes, int valueBytes, long seed) {
         long differences = 0;
         long word = first;
         int at = 0;
-        for (; at + Long.BYTES <= size; at += Long.BYTES, word = mix(first + at * GOLDEN)) {
+        for (; at + Long.BYTES <= size; at += Long.BYTES, word = Dataset.scatter(first + at * GOLDEN)) {
             differences |= (long) LONGS.get(bytes, at) ^ word;
         }
         for (; at < size; at++, word >>>= Byte.SIZE) {
@@ -126,13 +127,6 @@ public record SortedPairs(long count, int keyBytes, int valueBytes, long seed) {
     }
 
     private long draw(long index, int purpose) {
-        return mix(mix(seed + purpose * GOLDEN) + index * GOLDEN);
-    }
-
-    /// The finalizer of SplitMix64.
-    private static long mix(long input) {
-        long bits = (input ^ (input >>> 30)) * 0xBF58476D1CE4E5B9L;
-        bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
-        return bits ^ (bits >>> 31);
+        return Dataset.scatter(Dataset.scatter(seed + purpose * GOLDEN) + index * GOLDEN);
     }
 }

@@ -6,7 +6,6 @@ import dev.longboat.bench.results.ResultOptions;
 import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Sheet;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -98,11 +97,8 @@ public final class CallsExperiment implements Callable<Integer> {
         for (int count : pairs.stream().filter(count -> count > 0).toList()) {
             for (int run = 1; run <= runs; run++) {
                 Row cell = experiment.with("trial", run);
-                if (!has(
-                        results,
-                        cell.with("job", "undo")
-                                .with("system", Commands.LBCLIENT)
-                                .with("pairs", count))) {
+                Row undo = cell.with("job", "undo").with("system", Commands.LBCLIENT);
+                if (!results.has(Sheet.CALLS, undo.with("pairs", count))) {
                     System.err.println("commands with " + count + " pairs, run " + run + " of " + runs);
                     try (Servers servers = new Servers()) {
                         results.append(Sheet.CALLS, new Commands(servers, cell).measure(count));
@@ -113,10 +109,6 @@ public final class CallsExperiment implements Callable<Integer> {
         CallsTable.all(results.rows(Sheet.CALLS)).forEach(Grid::print);
         Facts.write(results, NAME, runs + " runs of " + seconds + " s after " + warmUps + " to warm up", List.of());
         return status;
-    }
-
-    private static boolean has(Results results, Row cell) throws IOException {
-        return !results.rows(Sheet.CALLS).where(row -> row.has(cell)).isEmpty();
     }
 
     private void timeCalls(Results results, Row experiment) throws Exception {
@@ -131,14 +123,11 @@ public final class CallsExperiment implements Callable<Integer> {
                         continue; // A peer has no JIT compiler.
                     }
                     try {
-                        Slice.Figures figures = turn.slice().measure(time);
+                        Row figures = turn.slice().measure(time);
                         if (run >= 1) {
                             results.append(
                                     Sheet.CALLS,
-                                    List.of(turn.cell()
-                                            .with("trial", run)
-                                            .with("per_second", figures.perSecond())
-                                            .with("call_ms", figures.p99Millis())));
+                                    List.of(turn.cell().with("trial", run).with(figures)));
                         }
                     } catch (ExecutionException e) {
                         System.err.println(turn.slice().job() + " through "
@@ -168,7 +157,7 @@ public final class CallsExperiment implements Callable<Integer> {
                                 .with("system", api)
                                 .with("clients", threads)
                                 .with("value_bytes", bytes);
-                        if (slice.isPossible() && !has(results, cell.with("trial", runs))) {
+                        if (slice.isPossible() && !results.has(Sheet.CALLS, cell.with("trial", runs))) {
                             results.forget(Sheet.CALLS, row -> row.has(cell));
                             if (job.keys() == Job.Keys.LOADED && loaded.add(prefix)) {
                                 slice.loadKeys();

@@ -4,6 +4,7 @@ import dev.longboat.bench.results.Grid;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Tables;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,11 +39,20 @@ public final class CallsTable {
                     + (theirs.isEmpty() ? "" : "; " + theirs.first().text("system"));
         }
 
-        List<String> both(String column) {
+        /// Returns the name, both figures of a column, a ratio, and those of further columns.
+        List<String> cells(String column, double ratio, String... more) {
+            String times = ratio > 0 && Double.isFinite(ratio) ? Tables.number(ratio) : "";
+            List<String> cells = new ArrayList<>(List.of(name()));
+            cells.addAll(both(column));
+            cells.add(times);
+            Stream.of(more).map(this::both).forEach(cells::addAll);
+            return cells;
+        }
+
+        private List<String> both(String column) {
             return Stream.of(ours, theirs)
-                    .map(runs -> runs.isEmpty() || runs.median(column) == 0
-                            ? ""
-                            : runs.spread(column).text())
+                    .map(runs ->
+                            runs.median(column) == 0 ? "" : runs.spread(column).text())
                     .toList();
         }
     }
@@ -71,11 +81,7 @@ public final class CallsTable {
                 List.of("job, interface; peer", "per second", "peer, per second", "ratio", "p99 ms", "peer, p99 ms"),
                 lines(figures)
                         .filter(line -> !line.isCommand())
-                        .map(line -> cells(
-                                List.of(line.name()),
-                                line.both("per_second"),
-                                ratio(line.ratio()),
-                                line.both("call_ms")))
+                        .map(line -> line.cells("per_second", line.ratio(), "call_ms"))
                         .toList());
     }
 
@@ -85,29 +91,13 @@ public final class CallsTable {
                 List.of("command, pairs; peer", "ms", "peer, ms", "times the peer's time"),
                 lines(figures)
                         .filter(Line::isCommand)
-                        .map(line ->
-                                cells(List.of(line.name()), line.both("call_ms"), ratio(1 / line.ratio()), List.of()))
+                        .map(line -> line.cells("call_ms", 1 / line.ratio()))
                         .toList());
     }
 
-    private static String ratio(double ratio) {
-        return ratio > 0 && Double.isFinite(ratio) ? Tables.number(ratio) : "";
-    }
-
-    private static List<String> cells(List<String> name, List<String> figures, String ratio, List<String> more) {
-        return Stream.of(name, figures, List.of(ratio), more)
-                .flatMap(List::stream)
-                .toList();
-    }
-
     private static Stream<Line> lines(Rows figures) {
-        return figures
-                .by(row -> Stream.of("job", "clients", "value_bytes", "pairs")
-                        .map(row::text)
-                        .toList()
-                        .toString())
-                .values()
-                .stream()
+        List<String> shape = List.of("job", "clients", "value_bytes", "pairs");
+        return figures.by(row -> shape.stream().map(row::text).toList().toString()).values().stream()
                 .flatMap(CallsTable::linesOfJob);
     }
 

@@ -58,13 +58,9 @@ final class Commands {
         for (String[] command : commands) {
             time(command[0], LBCLIENT, 1, SHORT_RUNS, lbclient() + command[1]);
             if (!command[2].isEmpty() && Peer.ETCD.missing().isEmpty()) {
-                time(
-                        command[0],
-                        "etcdctl",
-                        1,
-                        SHORT_RUNS,
-                        client(Peer.ETCD, "etcdctl") + " --endpoints localhost:"
-                                + servers.peer(Peer.ETCD).port() + " " + command[2]);
+                String etcdctl = client(Peer.ETCD, "etcdctl") + " --endpoints localhost:"
+                        + servers.peer(Peer.ETCD).port();
+                time(command[0], "etcdctl", 1, SHORT_RUNS, etcdctl + " " + command[2]);
             }
         }
     }
@@ -118,13 +114,9 @@ final class Commands {
 
     private void timeRedis(String job, int pairs, String arguments) throws IOException {
         if (Peer.REDIS.missing().isEmpty()) {
-            time(
-                    job,
-                    "redis-cli",
-                    pairs,
-                    1,
-                    client(Peer.REDIS, "redis-cli") + " -p "
-                            + servers.peer(Peer.REDIS).port() + " " + arguments);
+            String cli = client(Peer.REDIS, "redis-cli") + " -p "
+                    + servers.peer(Peer.REDIS).port();
+            time(job, "redis-cli", pairs, 1, cli + " " + arguments);
         }
     }
 

@@ -51,15 +51,11 @@ record EtcdCalls(int port) implements Calls {
                 .getRevision();
         return switch (job) {
             case GET, GET_PAST ->
-                giving(
-                        value.size(),
-                        () -> kv.range(RangeRequest.newBuilder()
-                                        .setKey(copyFromUtf8(in.key()))
-                                        .setRevision(job == Job.GET ? 0 : now)
-                                        .build())
-                                .getKvs(0)
-                                .getValue()
-                                .size());
+                giving(value.size(), () -> {
+                    RangeRequest.Builder get = RangeRequest.newBuilder().setKey(copyFromUtf8(in.key()));
+                    get.setRevision(job == Job.GET ? 0 : now);
+                    return kv.range(get.build()).getKvs(0).getValue().size();
+                });
             case LIST -> folder(() -> kv.range(range(in.folder()).build()).getKvsCount());
             case COUNT ->
                 giving(

@@ -62,31 +62,23 @@ record GrpcCalls(int port) implements Calls {
                 ReadView view = ReadView.newBuilder()
                         .setRevision(job == Job.GET ? 0 : now)
                         .build();
-                yield giving(
-                        value.size(),
-                        () -> stub.get(GetRequest.newBuilder()
-                                        .setKey(copyFromUtf8(in.key()))
-                                        .setView(view)
-                                        .build())
-                                .getValue()
-                                .size());
+                yield giving(value.size(), () -> {
+                    GetRequest.Builder get = GetRequest.newBuilder().setKey(copyFromUtf8(in.key()));
+                    return stub.get(get.setView(view).build()).getValue().size();
+                });
             }
             case LIST -> folder(() -> count(stub, in, false));
             case COUNT -> giving(Input.FOLDER, () -> count(stub, in, true));
             case HISTORY ->
-                once(() -> check(stub.history(HistoryRequest.newBuilder()
-                                        .setKey(copyFromUtf8(in.key()))
-                                        .build())
-                                .getEventsCount()
-                        > 0));
+                once(() -> {
+                    HistoryRequest.Builder history = HistoryRequest.newBuilder().setKey(copyFromUtf8(in.key()));
+                    check(stub.history(history.build()).getEventsCount() > 0);
+                });
             case LOG ->
-                giving(
-                        20,
-                        () -> stub.log(LogRequest.newBuilder()
-                                        .setPrefix(copyFromUtf8(in.folder()))
-                                        .setLimit(20)
-                                        .build())
-                                .getEntriesCount());
+                giving(20, () -> {
+                    LogRequest.Builder log = LogRequest.newBuilder().setPrefix(copyFromUtf8(in.folder()));
+                    return stub.log(log.setLimit(20).build()).getEntriesCount();
+                });
             case DIFF ->
                 folder(() -> stub.diff(DiffRequest.newBuilder()
                                 .setPrefix(copyFromUtf8(in.folder()))
@@ -137,25 +129,18 @@ record GrpcCalls(int port) implements Calls {
                 });
             }
             case UNDO ->
-                giving(
-                        1,
-                        () -> stub.undo(UndoRequest.newBuilder()
-                                        .setRevision(stub.set(set.apply(in.ownKey())
-                                                        .setNote(Note.newBuilder()
-                                                                .setMessage("a mistake"))
-                                                        .build())
-                                                .getWritten()
-                                                .getRevision())
-                                        .build())
-                                .getKeys());
+                giving(1, () -> {
+                    SetRequest.Builder mistake =
+                            set.apply(in.ownKey()).setNote(Note.newBuilder().setMessage("a mistake"));
+                    long revision = stub.set(mistake.build()).getWritten().getRevision();
+                    UndoRequest.Builder undo = UndoRequest.newBuilder().setRevision(revision);
+                    return stub.undo(undo.build()).getKeys();
+                });
             case REVERT ->
-                giving(
-                        1,
-                        () -> stub.revert(RevertRequest.newBuilder()
-                                        .setKey(own)
-                                        .setRevision(setOwn.getAsLong() - 1)
-                                        .build())
-                                .getDeleted());
+                giving(1, () -> {
+                    RevertRequest.Builder revert = RevertRequest.newBuilder().setRevision(setOwn.getAsLong() - 1);
+                    return stub.revert(revert.setKey(own).build()).getDeleted();
+                });
             case LEASE ->
                 once(() -> stub.revokeLease(RevokeLeaseRequest.newBuilder()
                         .setLease(stub.grantLease(GrantLeaseRequest.newBuilder()

@@ -28,15 +28,10 @@ record RedisCalls(int port) implements Calls {
             case LIST ->
                 folder(() -> redis.mget(in.folderKeys().toArray(String[]::new)).size());
             case SET -> once(() -> redis.set(in.key(), in.value));
-            case SET_TTL ->
-                once(() -> redis.set(in.key(), in.value, SetParams.setParams().ex(Input.TTL.toSeconds())));
+            case SET_TTL -> once(() -> redis.set(in.key(), in.value, new SetParams().ex(Input.TTL.toSeconds())));
             case PUT -> once(() -> redis.setGet(in.key(), in.value));
             case PUT_IF_ABSENT ->
-                once(() -> check(redis.set(
-                                in.prefix + in.freshName(),
-                                in.value,
-                                SetParams.setParams().nx())
-                        != null));
+                once(() -> check(redis.set(in.prefix + in.freshName(), in.value, new SetParams().nx()) != null));
             case DELETE ->
                 giving(1, () -> {
                     redis.set(in.ownKey(), in.value);
@@ -74,11 +69,7 @@ record RedisCalls(int port) implements Calls {
             case LOCK ->
                 giving(1, () -> {
                     String token = in.freshName();
-                    check(redis.set(
-                                    in.ownKey(),
-                                    token,
-                                    SetParams.setParams().nx().ex(10))
-                            != null);
+                    check(redis.set(in.ownKey(), token, new SetParams().nx().ex(10)) != null);
                     return (Long) redis.evalsha(release, 1, in.ownKey(), token);
                 });
             default -> null;

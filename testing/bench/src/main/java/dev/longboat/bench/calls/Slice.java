@@ -1,5 +1,6 @@
 package dev.longboat.bench.calls;
 
+import dev.longboat.bench.results.Row;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// @param prefix what the keys of the job begin with
 record Slice(Calls calls, Job job, String prefix, int callers, int valueBytes) {
     private static final int LOADERS = 32;
-
-    /// What a slice has measured. Immutable.
-    ///
-    /// @param p99Millis of one call; 0 for the work on a backlog
-    record Figures(double perSecond, double p99Millis) {}
 
     /// What one caller has done. Confined to one thread at a time.
     private record Tally(long done, Histogram nanos) {}
@@ -50,10 +46,12 @@ record Slice(Calls calls, Job job, String prefix, int callers, int valueBytes) {
 
     /// Lets each caller repeat the job for a time. A backlog is made before, of a size that takes
     /// about as long.
-    Figures measure(Duration time) throws Exception {
+    ///
+    /// @return the rate and the p99 of one call, which is 0 for the work on a backlog
+    Row measure(Duration time) throws Exception {
         if (job == Job.QUEUE_WORK) {
             repeat(Job.QUEUE_ADD, (int) (time.toMillis() * Math.min(2L * callers, 15)) + 1);
-            return new Figures(run(null, () -> true).perSecond(), 0);
+            return run(null, () -> true).with("call_ms", 0.0);
         }
         AtomicLong end = new AtomicLong();
         return run(null, () -> {
@@ -62,7 +60,7 @@ record Slice(Calls calls, Job job, String prefix, int callers, int valueBytes) {
         });
     }
 
-    private Figures run(@Nullable IntSupplier order, BooleanSupplier goesOn) throws Exception {
+    private Row run(@Nullable IntSupplier order, BooleanSupplier goesOn) throws Exception {
         List<Input> inputs = IntStream.range(0, callers)
                 .mapToObj(caller -> new Input(prefix, caller, callers, valueBytes, order))
                 .toList();
@@ -81,7 +79,7 @@ record Slice(Calls calls, Job job, String prefix, int callers, int valueBytes) {
                 done += tally.get().done();
                 nanos.add(tally.get().nanos());
             }
-            return new Figures(done / seconds, nanos.getValueAtPercentile(99) / 1e6);
+            return Row.EMPTY.with("per_second", done / seconds).with("call_ms", nanos.getValueAtPercentile(99) / 1e6);
         } finally {
             for (Input in : inputs) {
                 in.close();

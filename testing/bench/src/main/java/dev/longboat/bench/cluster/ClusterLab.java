@@ -1,6 +1,6 @@
 package dev.longboat.bench.cluster;
 
-import dev.longboat.bench.checking.Findings;
+import dev.longboat.bench.checking.Lab;
 import dev.longboat.bench.checking.Trial;
 import dev.longboat.rig.Cluster;
 import dev.longboat.rig.Isolation;
@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 
 /// The fault test of a cluster. It founds a cluster on a [Rack], puts it under [ClusterLoad], and
 /// lets a [ClusterNemesis] inject faults. After some rounds it checks everything, and a new cluster
@@ -24,20 +23,15 @@ import java.util.Random;
 /// each acknowledged write once, and each key's history must be linearizable. The cluster must
 /// recover within a minute of each fault. One client's writes are cut off, delayed and duplicated
 /// by proxies. A kill, a stop or a hand-over must cause no error for clients that know all nodes.
-public final class ClusterLab {
+public final class ClusterLab extends Lab {
     private static final String UNDECIDED = "stores whose histories were not decided";
     private static final int CALLS_PER_SECOND = 200;
 
-    private final Trial trial;
-    private final Findings findings;
-    private final Random random;
     private final List<FaultKind> faults;
 
     /// @param counts how often each kind of fault strikes; empty for the usual mixture
     public ClusterLab(Trial trial, Map<String, Integer> counts) {
-        this.trial = trial;
-        this.findings = trial.findings;
-        this.random = new Random(trial.seed);
+        super(trial);
         this.faults = FaultKind.draw(counts, trial.rounds, random);
         trial.rounds = faults.size();
     }
@@ -55,9 +49,9 @@ public final class ClusterLab {
             while (trial.goesOn()) {
                 roundsOfAStore(rack);
             }
-            rack.slots()
-                    .forEach(slot -> trial.keepIfWanted(
-                            slot.disk()::keep, slot.disk().log().resolveSibling("")));
+            for (Rack.Slot slot : rack.slots()) {
+                trial.keepIfWanted(slot.disk()::keep, slot.disk().directory());
+            }
         }
     }
 
@@ -77,7 +71,7 @@ public final class ClusterLab {
             findings.count(UNDECIDED, 0);
         } catch (IOException e) {
             findings.count(UNDECIDED, 1);
-            findings.tally().failed("round " + findings.rounds(), e);
+            tally.failed("round " + findings.rounds(), e);
         }
     }
 }

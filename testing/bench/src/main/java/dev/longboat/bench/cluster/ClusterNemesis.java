@@ -123,9 +123,9 @@ final class ClusterNemesis {
     }
 
     private void block(List<Node> from, List<Node> to) throws IOException {
-        for (Node each : to) {
-            rack.block(from.stream().map(this::slot).toList(), slot(each));
-        }
+        rack.block(
+                from.stream().map(this::slot).toList(),
+                to.stream().map(this::slot).toList());
     }
 
     private String holdAndHeal() throws IOException, InterruptedException {

@@ -1,6 +1,6 @@
 package dev.longboat.bench.cluster;
 
-import dev.longboat.bench.checking.Findings;
+import dev.longboat.bench.checking.Lab;
 import dev.longboat.bench.checking.Trial;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
@@ -18,20 +18,14 @@ import java.util.Random;
 
 /// Damages one file after another in a loaded cluster, then replaces every node, and at last reads
 /// every acknowledged version at every node. Confined to the main thread.
-public final class DamageLab {
+public final class DamageLab extends Lab {
     /// A disk that needs many more repairs counts as failing, and gets none.
     private static final int ROUNDS_PER_STORE = 30;
 
     private static final int CALLS_PER_SECOND = 100;
 
-    private final Trial trial;
-    private final Findings findings;
-    private final Random random;
-
     public DamageLab(Trial trial) {
-        this.trial = trial;
-        this.findings = trial.findings;
-        this.random = new Random(trial.seed);
+        super(trial);
     }
 
     /// Makes all rounds, or ends with the first store that has a violation.
@@ -49,7 +43,7 @@ public final class DamageLab {
     private void roundsOfAStore(Path directory, List<FileDamage> damages) {
         findings.count("stores", 1);
         try (Cluster cluster = Cluster.found(directory, Rack::frugal);
-                VersionLoad load = new VersionLoad(cluster.endpoints(), findings.tally())) {
+                VersionLoad load = new VersionLoad(cluster.endpoints(), tally)) {
             load.fill();
             load.start(CALLS_PER_SECOND, new Random(random.nextLong()));
             for (int i = 0; i < ROUNDS_PER_STORE && trial.goesOn(); i++) {
@@ -67,7 +61,7 @@ public final class DamageLab {
             }
             findings.count("versions read at every node in the end", versions.size());
         } catch (IOException | LongboatException e) {
-            findings.tally().failed("round " + findings.rounds(), e);
+            tally.failed("round " + findings.rounds(), e);
         }
     }
 

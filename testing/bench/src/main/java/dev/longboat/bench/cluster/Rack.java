@@ -7,13 +7,11 @@ import dev.longboat.rig.LoopDisk.FileSystem;
 import dev.longboat.rig.Network;
 import dev.longboat.rig.Network.Machine;
 import dev.longboat.rig.Node;
-import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerSettings;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /// Three machines for the nodes of a cluster, each with a file system of its own, on a network that
 /// this process has joined. Confined to the main thread, with whose end the nodes end.
@@ -55,26 +53,26 @@ public final class Rack implements Closeable {
         List<Node.Seat> seats = new ArrayList<>();
         for (Slot slot : slots) {
             slot.disk().renew();
-            ServerSettings settings =
-                    frugal(new ServerSettings(slot.disk().data(), slot.disk().log(), Map.of(), List.of()));
             seats.add(new Node.Seat(
                     slot.machine().address(),
                     PORT,
                     PEER_PORT,
-                    settings,
+                    frugal(slot.disk().settings()),
                     program ->
                             Isolation.signalledAtOurEnd("KILL", slot.machine().command(program))));
         }
-        return Cluster.found(Scratch.parent(), seats);
+        return Cluster.found(seats);
     }
 
     List<Slot> slots() {
         return List.copyOf(slots);
     }
 
-    /// Drops what some nodes send on their connections to another one. Clients are not affected.
-    void block(List<Slot> from, Slot to) throws IOException {
-        to.machine().shut(PEER_PORT, from.stream().map(Slot::machine).toList());
+    /// Drops what some nodes send on their connections to others. Clients are not affected.
+    void block(List<Slot> from, List<Slot> to) throws IOException {
+        for (Slot slot : to) {
+            slot.machine().shut(PEER_PORT, from.stream().map(Slot::machine).toList());
+        }
     }
 
     /// Lets all nodes reach each other again.

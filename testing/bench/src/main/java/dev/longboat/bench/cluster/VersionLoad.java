@@ -41,7 +41,7 @@ final class VersionLoad implements AutoCloseable {
     /// One acknowledged put. Immutable.
     record Version(String key, long number, long revision) {
         Value value() {
-            return StampedValue.ofLength(key, number, VALUE_BYTES);
+            return VersionLoad.value(key, number);
         }
     }
 
@@ -61,16 +61,20 @@ final class VersionLoad implements AutoCloseable {
         return "key/%05d".formatted(index);
     }
 
+    private static Value value(String key, long number) {
+        return StampedValue.ofLength(key, number, VALUE_BYTES);
+    }
+
     /// Gives every key its first version.
     void fill() {
         for (int first = 0; first < KEYS; first += BATCH_KEYS) {
             List<String> keys = IntStream.range(first, first + BATCH_KEYS)
                     .mapToObj(VersionLoad::key)
                     .toList();
-            long revision = client.putAll(keys.stream()
-                            .map(key -> Operation.put(Key.of(key), StampedValue.ofLength(key, 0, VALUE_BYTES)))
-                            .toList())
-                    .revision();
+            List<Operation.Put> puts = keys.stream()
+                    .map(key -> Operation.put(Key.of(key), value(key, 0)))
+                    .toList();
+            long revision = client.putAll(puts).revision();
             keys.forEach(key -> versions.add(new Version(key, 0, revision)));
             tally.acknowledged(keys.size());
         }
@@ -105,8 +109,7 @@ final class VersionLoad implements AutoCloseable {
 
     private void put(String key) {
         long number = numbers.incrementAndGet();
-        long revision = client.put(Key.of(key), StampedValue.ofLength(key, number, VALUE_BYTES))
-                .revision();
+        long revision = client.put(Key.of(key), value(key, number)).revision();
         versions.add(new Version(key, number, revision));
         tally.acknowledged(1);
     }
@@ -137,9 +140,8 @@ final class VersionLoad implements AutoCloseable {
 
     private static boolean isWhole(KeyValue pair) {
         String key = pair.key().text();
-        return pair.value()
-                .equals(StampedValue.ofLength(
-                        key, StampedValue.number(key, pair.value()).orElse(0), VALUE_BYTES));
+        long number = StampedValue.number(key, pair.value()).orElse(0);
+        return pair.value().equals(value(key, number));
     }
 
     /// Returns why calls have failed since this was asked last.

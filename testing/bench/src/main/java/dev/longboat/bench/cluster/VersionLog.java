@@ -10,6 +10,7 @@ import dev.longboat.api.WatchQuery;
 import dev.longboat.bench.checking.Tally;
 import dev.longboat.client.LongboatClient;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -75,11 +76,7 @@ public final class VersionLog {
     /// @param whose says where the other one comes from
     public void expectSame(VersionLog other, String whose, Tally tally) {
         tally.compared(versions.equals(other.versions), () -> {
-            int same = 0;
-            while (same < Math.min(versions.size(), other.versions.size())
-                    && versions.get(same).equals(other.versions.get(same))) {
-                same++;
-            }
+            int same = Arrays.mismatch(versions.toArray(), other.versions.toArray());
             return whose + " has " + other.at(same) + " in place of " + at(same);
         });
     }

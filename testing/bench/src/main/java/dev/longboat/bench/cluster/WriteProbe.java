@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /// Begins a put every 10 ms, whether or not earlier ones have been answered, and finds the pauses
@@ -54,13 +53,12 @@ final class WriteProbe implements AutoCloseable {
                                     .filter(at -> at > fromNanos && at < toNanos))
                     .sorted()
                     .toArray();
-            long[] gaps = IntStream.range(1, moments.length)
-                    .mapToLong(i -> moments[i] - moments[i - 1])
-                    .toArray();
-            return new Loss(
-                    LongStream.of(gaps).filter(gap -> gap >= PAUSE_NANOS_MIN).sum(),
-                    LongStream.of(gaps).max().orElseThrow(),
-                    failed);
+            Loss loss = new Loss(0, 0, failed);
+            for (int i = 1; i < moments.length; i++) {
+                long gap = moments[i] - moments[i - 1];
+                loss = loss.and(new Loss(gap >= PAUSE_NANOS_MIN ? gap : 0, gap, 0));
+            }
+            return loss;
         }
     }
 

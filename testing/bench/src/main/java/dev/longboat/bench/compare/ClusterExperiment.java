@@ -3,7 +3,6 @@ package dev.longboat.bench.compare;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.ExperimentNames;
 import dev.longboat.bench.systems.Product;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,13 +32,13 @@ public final class ClusterExperiment implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         String ours = "longboat" + Product.CLUSTER_SUFFIX;
-        String[] systems = {ours, ours + "/unary", "etcd" + Product.CLUSTER_SUFFIX};
+        String systems = ours + "," + ours + "/unary,etcd" + Product.CLUSTER_SUFFIX;
         Experiment warm = new Experiment(ExperimentNames.CLUSTER, stores, load, systems);
         Experiment fresh = warm.named(ExperimentNames.FRESH_CLUSTER);
         for (Workload store : stores.workloads("512")) {
             Workload workload = load.applied(store);
             try (StoresUnderTest started = StoresUnderTest.open(warm.contestants(), workload, warm.line())) {
-                started.work(warm.contestants(), workload, Duration.ofMillis(Math.round(trafficSeconds * 1000)));
+                started.work(workload, LoadOptions.duration(trafficSeconds));
                 System.out.println("\nFresh, after " + trafficSeconds + " s of traffic each.");
                 for (int clients : load.clients(1, 32)) {
                     fresh.measure(started, workload.withReadPercent(0).withClients(clients));

@@ -41,7 +41,7 @@ public final class EngineExperiment implements Callable<Integer> {
             String kept = name.equals(ExperimentNames.ENGINE) ? ExperimentNames.BATCHES : name;
             return new BatchExperiment(kept, batches, stores.systems()).run(stores.sortedPairs(), stores.results(kept));
         }
-        Experiment experiment = new Experiment(name, stores, load, "store", "rocksdb", "disk");
+        Experiment experiment = new Experiment(name, stores, load, "store,rocksdb,disk");
         for (Workload store : stores.workloads("4k")) {
             Workload workload = load.applied(store);
             try (StoresUnderTest started = experiment.start(workload)) {
@@ -51,15 +51,12 @@ public final class EngineExperiment implements Callable<Integer> {
                             ? List.of(Distribution.GROWING, Distribution.UNIFORM)
                             : List.of(workload.distribution());
                     for (Distribution distribution : distributions) {
+                        Workload mixed = workload.withReadPercent(percent).withDistribution(distribution);
                         for (int clients : percent == 0 ? load.clients(1, 32) : load.clients(1, 2)) {
                             if (percent > 0) {
                                 started.fillPageCache();
                             }
-                            experiment.measure(
-                                    started,
-                                    workload.withReadPercent(percent)
-                                            .withDistribution(distribution)
-                                            .withClients(clients));
+                            experiment.measure(started, mixed.withClients(clients));
                         }
                     }
                 }

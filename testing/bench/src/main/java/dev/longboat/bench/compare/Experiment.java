@@ -34,8 +34,8 @@ final class Experiment {
     private final LiveLine line = LiveLine.here();
     private final List<String> violations = new ArrayList<>();
 
-    /// @param systems the systems that take part when the options name none
-    Experiment(String name, StoresOptions stores, LoadOptions load, String... systems) throws IOException {
+    /// @param systems those that take part when the options name none, with commas between them
+    Experiment(String name, StoresOptions stores, LoadOptions load, String systems) throws IOException {
         this.name = name;
         this.stores = stores;
         this.load = load;
@@ -137,10 +137,8 @@ final class Experiment {
     ///
     /// @return the merged figures of each system, for all its operations
     Map<String, Row> measure(StoresUnderTest started, Workload workload) throws IOException, InterruptedException {
-        Map<String, List<Measured>> measured =
-                started.measure(open(workload), workload, load.slices(), load.warmUp(), load.slice());
-        for (Map.Entry<String, List<Measured>> entry : measured.entrySet()) {
-            keep(entry.getKey(), workload, entry.getValue());
+        for (StoresUnderTest.Turn turn : started.measure(open(workload), workload, load)) {
+            keep(turn.name(), workload, turn.measured());
         }
         return show(workload);
     }
@@ -149,7 +147,7 @@ final class Experiment {
     /// systems are also checked against the thresholds.
     ///
     /// @param system the name of the system
-    void keep(String system, Workload workload, List<Measured> slices) throws IOException {
+    private void keep(String system, Workload workload, List<Measured> slices) throws IOException {
         List<Row> rows = results.add(Results.cell(name, system, workload), slices);
         if (system.startsWith("longboat") || system.startsWith("store")) {
             for (Threshold threshold : thresholds) {
@@ -163,16 +161,16 @@ final class Experiment {
     /// Prints the merged figures of a workload.
     ///
     /// @return these figures, for all operations, by the names of the systems
-    Map<String, Row> show(Workload workload) throws IOException {
+    private Map<String, Row> show(Workload workload) throws IOException {
         Map<String, Row> shown = new LinkedHashMap<>();
         Rows merged = results.merged();
         for (Contestant contestant : contestants) {
             Row cell = Results.cell(name, contestant.name(), workload);
-            merged.where(row -> row.has(cell)).forEach(row -> shown.put(contestant.name(), row));
+            merged.where(cell).forEach(row -> shown.put(contestant.name(), row));
         }
         line.end();
         System.out.println("\n" + workload.summary() + ":");
-        Tables.cell(results.rows(Sheet.FIGURES), List.copyOf(shown.values())).print();
+        Tables.cell(results.rows(Sheet.FIGURES), shown).print();
         return shown;
     }
 

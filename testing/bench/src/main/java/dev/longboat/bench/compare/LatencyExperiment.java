@@ -29,8 +29,8 @@ public final class LatencyExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Experiment experiment = new Experiment(
-                ExperimentNames.LATENCY, stores, load, "longboat", "longboat/basic", "etcd", "redis", "echo", "disk");
+        Experiment experiment =
+                new Experiment(ExperimentNames.LATENCY, stores, load, "longboat,longboat/basic,etcd,redis,echo,disk");
         List<List<Workload>> lengths = new ArrayList<>();
         for (Workload store : stores.workloads("512", "4k", "512k", "1m", "4m")) {
             List<Workload> workloads = load.clients(1).stream()
@@ -61,10 +61,7 @@ public final class LatencyExperiment implements Callable<Integer> {
         try (StoresUnderTest started = experiment.start(lengths.getFirst().getFirst())) {
             for (int i = 0; i < lengths.size(); i++) {
                 if (i > 0) {
-                    started.reload(
-                            experiment.contestants(),
-                            lengths.get(i).getFirst(),
-                            load.settle().dividedBy(5));
+                    started.reload(lengths.get(i).getFirst(), load.settle().dividedBy(5));
                 }
                 for (Workload workload : lengths.get(i)) {
                     experiment.measure(started, workload);

@@ -104,7 +104,7 @@ public final class LoadOptions {
         return duration(settle);
     }
 
-    private static Duration duration(double length) {
+    static Duration duration(double length) {
         return Duration.ofMillis(Math.round(length * 1000));
     }
 }

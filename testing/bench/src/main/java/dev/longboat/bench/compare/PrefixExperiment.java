@@ -43,12 +43,11 @@ public final class PrefixExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Experiment experiment = new Experiment(ExperimentNames.PREFIX, stores, new LoadOptions(), "longboat", "etcd");
+        Experiment experiment = new Experiment(ExperimentNames.PREFIX, stores, new LoadOptions(), "longboat,etcd");
         for (Workload workload : stores.workloads("4k")) {
             Rows known = experiment.results().rows(Sheet.PREFIXES);
             List<Contestant> open = experiment.contestants().stream()
-                    .filter(each -> known.where(
-                                    row -> row.has(Results.cell(ExperimentNames.PREFIX, each.name(), workload)))
+                    .filter(each -> known.where(Results.cell(ExperimentNames.PREFIX, each.name(), workload))
                             .isEmpty())
                     .toList();
             if (!open.isEmpty()) {

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -182,13 +183,9 @@ public final class RegressionExperiment implements Callable<Integer> {
     }
 
     private List<String> systems(List<String> builds, String... doors) {
-        List<String> options = new ArrayList<>();
-        for (String door : doors) {
-            for (String build : builds) {
-                options.add("--systems=" + build + door + "=" + launcher(build));
-            }
-        }
-        return options;
+        return Stream.of(doors)
+                .flatMap(door -> builds.stream().map(build -> "--systems=" + build + door + "=" + launcher(build)))
+                .toList();
     }
 
     /// Runs an experiment without printing its tables.

@@ -2,7 +2,6 @@ package dev.longboat.bench.compare;
 
 import dev.longboat.bench.load.Dataset;
 import dev.longboat.bench.load.LiveLine;
-import dev.longboat.bench.load.Measured;
 import dev.longboat.bench.load.PageCache;
 import dev.longboat.bench.load.Pair;
 import dev.longboat.bench.load.ResidentMemory;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,15 +79,8 @@ public final class RestartExperiment implements Callable<Integer> {
         Experiment experiment = new Experiment(ExperimentNames.RESTART, stores, new LoadOptions(), "longboat");
         for (Workload workload : stores.workloads("4k")) {
             for (Contestant contestant : experiment.contestants()) {
-                Row store = store(contestant.product(), workload);
-                if (experiment
-                        .results()
-                        .rows(Sheet.RESTARTS)
-                        .where(row -> row.has(store))
-                        .isEmpty()) {
-                    Product product = contestant.product().loadedIn(batch);
-
-                    measure(product, workload, experiment);
+                if (!experiment.results().has(Sheet.RESTARTS, store(contestant.product(), workload))) {
+                    measure(contestant.product().loadedIn(batch), workload, experiment);
                 }
             }
         }
@@ -116,7 +107,7 @@ public final class RestartExperiment implements Callable<Integer> {
                 if (target.pid() != ProcessHandle.current().pid()) {
                     ends.addAll(Collections.nCopies(times, KILL));
                 }
-                Measured _ = StoresUnderTest.load(product, target, workload, workload.pairs(), experiment.line());
+                StoresUnderTest.load(product, target, workload, workload.pairs(), experiment.line());
                 warm(target, workload, times);
                 end(STOP, product, target, workload, experiment.line());
             }
@@ -149,9 +140,8 @@ public final class RestartExperiment implements Callable<Integer> {
             }
             experiment.results().append(Sheet.UNCACHED, uncached);
             experiment.line().end();
-            Tables.restarts(new Rows(
-                            Stream.concat(rows.stream(), uncached.stream()).toList()))
-                    .print();
+            rows.addAll(uncached);
+            Tables.restarts(new Rows(rows)).print();
         }
     }
 
@@ -214,7 +204,7 @@ public final class RestartExperiment implements Callable<Integer> {
     private static void end(String end, Product product, Target target, Workload workload, LiveLine line)
             throws IOException, InterruptedException {
         long writes = end.equals(KILL) ? replayedPairs(workload) : LAST_WRITES;
-        Measured _ = StoresUnderTest.load(product, target, workload, Math.min(writes, workload.pairs()), line);
+        StoresUnderTest.load(product, target, workload, Math.min(writes, workload.pairs()), line);
         if (end.equals(KILL)) {
             target.kill();
         } else {

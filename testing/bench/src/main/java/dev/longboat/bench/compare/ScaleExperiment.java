@@ -3,7 +3,6 @@ package dev.longboat.bench.compare;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.ExperimentNames;
 import dev.longboat.bench.results.Row;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -19,6 +18,9 @@ public final class ScaleExperiment implements Callable<Integer> {
 
     /// Up to this number of clients, a step without growth is taken for noise.
     private static final int CLIENTS_MIN = 32;
+
+    private static final String SYSTEMS =
+            "longboat,longboat/unary,longboat/basic,longboat/shared,longboat/session,etcd,redis,echo";
 
     @Mixin
     private StoresOptions stores = new StoresOptions();
@@ -40,21 +42,10 @@ public final class ScaleExperiment implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Experiment experiment = new Experiment(
-                name,
-                stores,
-                load,
-                "longboat",
-                "longboat/unary",
-                "longboat/basic",
-                "longboat/shared",
-                "longboat/session",
-                "etcd",
-                "redis",
-                "echo");
+        Experiment experiment = new Experiment(name, stores, load, SYSTEMS);
         for (Workload store : stores.workloads("4k")) {
             try (StoresUnderTest started = experiment.start(load.applied(store))) {
-                started.work(experiment.contestants(), store, Duration.ofMillis(Math.round(1e3 * trafficSeconds)));
+                started.work(store, LoadOptions.duration(trafficSeconds));
                 for (int percent : load.reads(100, 50)) {
                     climb(experiment, started, load.applied(store).withReadPercent(percent));
                 }

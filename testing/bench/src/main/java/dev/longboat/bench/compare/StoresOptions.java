@@ -56,8 +56,8 @@ public final class StoresOptions {
     @Mixin
     private ResultOptions output = new ResultOptions();
 
-    List<Contestant> contestants(String... fallback) {
-        return (systems.isEmpty() ? List.of(fallback) : systems)
+    List<Contestant> contestants(String fallback) {
+        return (systems.isEmpty() ? List.of(fallback.split(",")) : systems)
                 .stream().map(Contestant::parse).toList();
     }
 

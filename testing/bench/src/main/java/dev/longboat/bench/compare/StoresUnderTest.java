@@ -36,9 +36,11 @@ final class StoresUnderTest implements Closeable {
 
     private final Scratch scratch = new Scratch();
     private final Map<String, Target> targets = new LinkedHashMap<>();
+    private final List<Contestant> contestants;
     private final LiveLine line;
 
-    private StoresUnderTest(LiveLine line) {
+    private StoresUnderTest(List<Contestant> contestants, LiveLine line) {
+        this.contestants = contestants;
         this.line = line;
     }
 
@@ -47,7 +49,7 @@ final class StoresUnderTest implements Closeable {
     /// @param workload says which pairs are loaded
     static StoresUnderTest open(List<Contestant> contestants, Workload workload, LiveLine line)
             throws IOException, InterruptedException {
-        StoresUnderTest started = new StoresUnderTest(line);
+        StoresUnderTest started = new StoresUnderTest(contestants, line);
         try {
             for (Contestant contestant : contestants) {
                 started.start(contestant.product(), workload);
@@ -63,7 +65,7 @@ final class StoresUnderTest implements Closeable {
         if (!targets.containsKey(product.name())) {
             Target target = product.starter().start(scratch.directory().resolve(product.name()), workload);
             targets.put(product.name(), target);
-            Measured _ = load(product, target, workload, workload.pairs(), line);
+            load(product, target, workload, workload.pairs(), line);
         }
     }
 
@@ -71,8 +73,7 @@ final class StoresUnderTest implements Closeable {
     /// for one length of values, and are started anew.
     ///
     /// @param settleMax how long each server that runs Java may then take to settle
-    void reload(List<Contestant> contestants, Workload workload, Duration settleMax)
-            throws IOException, InterruptedException {
+    void reload(Workload workload, Duration settleMax) throws IOException, InterruptedException {
         for (Product product :
                 contestants.stream().map(Contestant::product).distinct().toList()) {
             Target target = Objects.requireNonNull(targets.get(product.name()));
@@ -81,7 +82,7 @@ final class StoresUnderTest implements Closeable {
                 Scratch.remove(scratch.directory().resolve(product.name()));
                 start(product, workload);
             } else {
-                Measured _ = load(product, target, workload, workload.pairs(), line);
+                load(product, target, workload, workload.pairs(), line);
             }
         }
         settle(contestants.stream().filter(each -> isJavaServer(target(each))).toList(), workload, settleMax);
@@ -93,11 +94,11 @@ final class StoresUnderTest implements Closeable {
     }
 
     /// Loads the first `pairs` pairs of a workload into a store.
-    static Measured load(Product product, Target target, Workload workload, long pairs, LiveLine line)
+    static void load(Product product, Target target, Workload workload, long pairs, LiveLine line)
             throws IOException, InterruptedException {
         Product.Loading loading = product.loading();
         if (loading.clients() == 0) {
-            return Measured.nothing();
+            return;
         }
         int clients = Math.clamp(LOADED_AT_ONCE_MAX / workload.valueBytes(), 1, loading.clients());
         Workload load =
@@ -107,16 +108,12 @@ final class StoresUnderTest implements Closeable {
                 ? target::connect
                 : (door, window) -> new BatchedWrites(target.connect(door, window), loading.batch());
         try (Clients all = new Clients(target, entry, loading.door(), load)) {
-            return all.run(LOAD_MAX, line);
+            all.run(LOAD_MAX, line);
         }
     }
 
     Target target(Contestant contestant) {
-        Target target = targets.get(contestant.product().name());
-        if (target == null) {
-            throw new IllegalStateException(contestant.name() + " was not started");
-        }
-        return target;
+        return Objects.requireNonNull(targets.get(contestant.product().name()), contestant.name() + " was not started");
     }
 
     /// Lets clients read and write on each contestant, until Java has compiled the code that is
@@ -124,10 +121,9 @@ final class StoresUnderTest implements Closeable {
     /// slow, and the compiler uses the processors.
     ///
     /// @param most how long this may take for each contestant
-    void settle(List<Contestant> contestants, Workload workload, Duration most)
-            throws IOException, InterruptedException {
+    void settle(List<Contestant> some, Workload workload, Duration most) throws IOException, InterruptedException {
         Workload busy = busy(workload);
-        for (Contestant contestant : contestants) {
+        for (Contestant contestant : some) {
             Target target = target(contestant);
             line.begin("settling " + contestant.name() + ", " + busy.summary());
             try (Clients clients = new Clients(target, contestant.door(), busy)) {
@@ -144,7 +140,7 @@ final class StoresUnderTest implements Closeable {
 
     /// Lets clients read and write on each store for the same time, in turn, as they do in
     /// [#settle]. Contestants that share a store share its time.
-    void work(List<Contestant> contestants, Workload workload, Duration each) throws IOException, InterruptedException {
+    void work(Workload workload, Duration each) throws IOException, InterruptedException {
         Workload busy = busy(workload);
         for (Duration left = each; left.isPositive(); left = left.minus(SETTLING_PIECE)) {
             for (Contestant contestant : contestants) {
@@ -183,39 +179,34 @@ final class StoresUnderTest implements Closeable {
         PageCache.fill(scratch.directory());
     }
 
-    /// Measures contestants under a workload. Each has a slice to warm up, and then the given
-    /// number of slices.
-    ///
-    /// @return the slices of each contestant, by its name
-    Map<String, List<Measured>> measure(
-            List<Contestant> contestants, Workload workload, int slices, Duration warmUp, Duration each)
+    /// Measures some of the contestants under a workload. Each has a slice to warm up, and then as
+    /// many slices as the options say.
+    List<Turn> measure(List<Contestant> some, Workload workload, LoadOptions load)
             throws IOException, InterruptedException {
         List<Turn> turns = new ArrayList<>();
         try {
-            for (Contestant contestant : contestants) {
+            for (Contestant contestant : some) {
                 Clients clients = new Clients(target(contestant), contestant.door(), workload);
                 turns.add(new Turn(contestant.name(), clients, new ArrayList<>()));
             }
-            for (int slice = 0; slice <= slices; slice++) {
+            for (Turn turn : turns) {
+                line.begin("warming up " + turn.name() + ", " + workload.summary());
+                turn.clients().run(load.warmUp(), line);
+            }
+            for (int slice = 1; slice <= load.slices(); slice++) {
                 for (Turn turn : turns) {
-                    String which = slice == 0 ? "warming up " : "slice " + slice + " ";
-                    line.begin(which + turn.name() + ", " + workload.summary());
-                    Measured run = turn.clients().run(slice == 0 ? warmUp : each, line);
-                    if (slice > 0) {
-                        turn.measured().add(run);
-                    }
+                    line.begin("slice " + slice + " " + turn.name() + ", " + workload.summary());
+                    turn.measured().add(turn.clients().run(load.slice(), line));
                 }
             }
-            Map<String, List<Measured>> measured = new LinkedHashMap<>();
-            turns.forEach(turn -> measured.put(turn.name(), turn.measured()));
-            return measured;
+            return turns;
         } finally {
             turns.forEach(turn -> turn.clients().close());
         }
     }
 
     /// A contestant that is measured in turn with others.
-    private record Turn(String name, Clients clients, List<Measured> measured) {}
+    record Turn(String name, Clients clients, List<Measured> measured) {}
 
     @Override
     public void close() throws IOException {

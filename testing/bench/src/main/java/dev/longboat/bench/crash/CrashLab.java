@@ -2,13 +2,13 @@ package dev.longboat.bench.crash;
 
 import dev.longboat.bench.checking.ClientMix;
 import dev.longboat.bench.checking.Findings;
+import dev.longboat.bench.checking.Lab;
 import dev.longboat.bench.checking.Trial;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.Volume;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 ///
 /// One round in five also harms a server at a random moment of its start, so that its recovery is
 /// cut off and the next server has to complete it. After some rounds, a new store begins.
-public final class CrashLab {
+public final class CrashLab extends Lab {
     private static final int ROUNDS_PER_CUT_START = 5;
     private static final int LOAD_SECONDS_MAX = 60;
     private static final int LAST_MILLIS_MAX = 30;
@@ -29,16 +29,11 @@ public final class CrashLab {
 
     private final Volume volume;
     private final Fault fault;
-    private final Trial trial;
-    private final Random random;
-    private final Findings findings;
 
     public CrashLab(Volume volume, Fault fault, Trial trial) {
+        super(trial);
         this.volume = volume;
         this.fault = fault;
-        this.trial = trial;
-        this.random = new Random(trial.seed);
-        this.findings = trial.findings;
     }
 
     /// Makes all rounds, or ends with the first that finds a violation.
@@ -59,7 +54,7 @@ public final class CrashLab {
         findings.count("stores", 1);
         List<ClientMix> each =
                 IntStream.range(0, trial.clients).mapToObj(fault::mix).toList();
-        try (WorkerPool pool = new WorkerPool(each, random, findings.tally())) {
+        try (WorkerPool pool = new WorkerPool(each, random, tally)) {
             for (int i = 0; i < Trial.ROUNDS_PER_STORE && trial.goesOn(); i++) {
                 round(pool);
             }
@@ -121,7 +116,7 @@ public final class CrashLab {
             return server;
         } catch (IOException e) {
             server.close();
-            findings.tally().failed("the server does not serve", e);
+            tally.failed("the server does not serve", e);
             throw e;
         }
     }

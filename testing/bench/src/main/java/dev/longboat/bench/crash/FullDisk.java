@@ -2,8 +2,8 @@ package dev.longboat.bench.crash;
 
 import dev.longboat.bench.checking.ExpectedPairs;
 import dev.longboat.bench.checking.Findings;
+import dev.longboat.bench.checking.Lab;
 import dev.longboat.bench.checking.StampedValue;
-import dev.longboat.bench.checking.Tally;
 import dev.longboat.bench.checking.Trial;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.LongboatException;
@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -32,7 +31,7 @@ import java.util.function.Supplier;
 /// On the full disk, every read must be right, a write is refused as `DISK_FULL`, and a removal is
 /// accepted, or refused only for a moment. After everything is removed, the disk must accept values
 /// of half its size before it is full again.
-public final class FullDisk {
+public final class FullDisk extends Lab {
     private static final String FULL = "DISK_FULL";
     private static final int FULL_SHARE = 2;
     private static final List<Integer> VALUE_BYTES_MAX = List.of(2_000, 8_000, 64_000, 500_000);
@@ -45,20 +44,13 @@ public final class FullDisk {
 
     private final LoopDisk disk;
     private final long diskBytes;
-    private final Trial trial;
-    private final Random random;
-    private final Findings findings;
-    private final Tally tally;
     private final List<ExpectedPairs> all = new ArrayList<>();
     private boolean emptied;
 
     public FullDisk(LoopDisk disk, long diskBytes, Trial trial) {
+        super(trial);
         this.disk = disk;
         this.diskBytes = diskBytes;
-        this.trial = trial;
-        this.findings = trial.findings;
-        this.tally = findings.tally();
-        this.random = new Random(trial.seed);
     }
 
     /// Makes all rounds, or ends with the first that finds a violation.

@@ -2,9 +2,8 @@ package dev.longboat.bench.crash;
 
 import dev.longboat.api.Retention;
 import dev.longboat.bench.checking.ExpectedPairs;
-import dev.longboat.bench.checking.Findings;
+import dev.longboat.bench.checking.Lab;
 import dev.longboat.bench.checking.StampedValue;
-import dev.longboat.bench.checking.Tally;
 import dev.longboat.bench.checking.Trial;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreOptions;
@@ -29,7 +28,7 @@ import java.util.stream.IntStream;
 /// A thread is only interrupted when it has no interrupt pending, so each interrupt meets a call or
 /// comes just before one. One round in four also opens and closes the store on an interrupted
 /// thread.
-public final class Interrupts {
+public final class Interrupts extends Lab {
     private static final int INTERRUPTS_PER_ROUND = 1_000;
     private static final int PAUSE_NANOS_MAX = 400_000;
     private static final int KEYS = 200;
@@ -46,18 +45,11 @@ public final class Interrupts {
             .build();
 
     private final Volume volume;
-    private final Trial trial;
-    private final Random random;
-    private final Findings findings;
-    private final Tally tally;
     private final List<ExpectedPairs> all;
 
     public Interrupts(Volume volume, Trial trial) {
+        super(trial);
         this.volume = volume;
-        this.trial = trial;
-        this.random = new Random(trial.seed);
-        this.findings = trial.findings;
-        this.tally = findings.tally();
         this.all = IntStream.range(0, trial.clients)
                 .mapToObj(i -> new ExpectedPairs(
                         "thread-" + i + "/", (key, number) -> StampedValue.of(key, number, BYTES_MAX), tally))

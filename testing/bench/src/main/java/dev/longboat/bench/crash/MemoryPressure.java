@@ -20,7 +20,6 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
@@ -78,8 +77,10 @@ public record MemoryPressure() implements Fault {
         long bytes = 256 << 20;
         CRC32C sent = new CRC32C();
         CRC32C received = new CRC32C();
-        ServerSettings small = new ServerSettings(
-                volume.data(), volume.log(), Map.of("LB_HEAP", "128m", "LB_DIRECT", "64m"), List.of("--memory=32MiB"));
+        ServerSettings small = volume.settings()
+                .with("LB_HEAP", "128m")
+                .with("LB_DIRECT", "64m")
+                .arguments("--memory=32MiB");
         try (ServerProcess server = ServerProcess.start(small);
                 LongboatClient client = LongboatClient.connect(server.endpoint());
                 InputStream source = new CheckedInputStream(new RandomStream(bytes), sent);

@@ -6,8 +6,6 @@ import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;
 import dev.longboat.rig.Volume;
 import java.io.IOException;
-import java.util.List;
-import java.util.Map;
 import java.util.Random;
 
 /// The `lbserver` of a crash test. Each start draws new options, because a store must work the same
@@ -27,10 +25,10 @@ public record Subject(boolean isStarved, String retention) {
     /// Starts the server on the store in `volume`, and does not wait for it.
     ServerProcess launch(Volume volume, Random random) throws IOException {
         String machine = draw(random, QUICK, QUICK, QUICK + " -XX:-UseG1GC -XX:+UseSerialGC", "-XX:+TieredCompilation");
+        ServerSettings usual = volume.settings();
         // A virtual machine without memory writes these files.
-        String lastWords = " -XX:ErrorFile=" + volume.log() + "-hs_err -XX:ReplayDataFile=" + volume.log() + "-replay";
-        Map<String, String> buffers = isStarved ? Map.of("LB_DIRECT", "24m") : Map.of();
-        return ServerProcess.launch(new ServerSettings(volume.data(), volume.log(), buffers, List.of())
+        String lastWords = " -XX:ErrorFile=" + usual.log() + "-hs_err -XX:ReplayDataFile=" + usual.log() + "-replay";
+        return ServerProcess.launch((isStarved ? usual.with("LB_DIRECT", "24m") : usual)
                 .with("LB_HEAP", isStarved ? draw(random, "32m", "48m", "64m") : draw(random, "128m", "256m", "1g"))
                 .with("LB_JAVA_OPTS", machine + lastWords)
                 .limits(new ServerSettings.Limits(isStarved ? Integer.parseInt(draw(random, "0", "320", "400")) : 0, 0))

@@ -40,9 +40,9 @@ final class WorkerPool implements AutoCloseable {
 
     /// Lets all clients check everything that they know of the store.
     void verify(ServerProcess server) throws InterruptedException {
-        List<Future<?>> verifying = new ArrayList<>();
-        workers.forEach(worker -> verifying.add(submit(server, VERIFYING_WINDOW, worker::verify)));
-        await(verifying);
+        await(workers.stream()
+                .map(worker -> submit(server, VERIFYING_WINDOW, worker::verify))
+                .toList());
     }
 
     /// A time in which all clients write and read. Confined to the laboratory's thread.
@@ -99,7 +99,7 @@ final class WorkerPool implements AutoCloseable {
         });
     }
 
-    private static void await(List<Future<?>> running) throws InterruptedException {
+    private static void await(List<? extends Future<?>> running) throws InterruptedException {
         for (Future<?> each : running) {
             try {
                 each.get();

@@ -190,12 +190,11 @@ public final class AgedExperiment extends EtcdExperiment {
         Stream<String> header = titles.stream()
                 .flatMap(title -> figures.distinct("system").stream().map(system -> title + ": " + system));
         List<List<String>> rows = new ArrayList<>();
-        figures.by(row -> row.text("job"))
-                .forEach((job, all) -> rows.add(Grid.cells(
-                        job,
-                        Stream.of(columns)
-                                .flatMap(
-                                        column -> all.list().stream().map(row -> Tables.number(row.number(column)))))));
+        figures.by(row -> row.text("job")).forEach((job, all) -> {
+            Stream<Double> cells =
+                    Stream.of(columns).flatMap(column -> all.list().stream().map(row -> row.number(column)));
+            rows.add(Grid.cells(job, cells.map(Tables::number)));
+        });
         return new Grid(Grid.cells("job, ms", header), rows);
     }
 }

@@ -25,13 +25,17 @@ final class AgedKeys {
     AgedKeys(String folder, int liveCount, int valueBytes) {
         this.folder = folder;
         this.valueBytes = valueBytes;
-        byte[] bytes = new byte[DISTINCT_VALUES + valueBytes];
-        new SplittableRandom(valueBytes).nextBytes(bytes);
-        noise = ByteString.copyFrom(bytes);
+        noise = noise(DISTINCT_VALUES + valueBytes, valueBytes);
         sorted = IntStream.range(0, liveCount)
                 .mapToObj(number -> new Live(key(number), number))
                 .sorted(Comparator.comparing(Live::key, ByteString.unsignedLexicographicalComparator()))
                 .toList();
+    }
+
+    static ByteString noise(int size, long seed) {
+        byte[] bytes = new byte[size];
+        new SplittableRandom(seed).nextBytes(bytes);
+        return ByteString.copyFrom(bytes);
     }
 
     int liveCount() {

@@ -69,8 +69,7 @@ enum AgedScene {
                     batch.add(EtcdClient.putOp(key, keys.value(number)));
                 }
                 if (!overwrites && number + lifetime < puts) {
-                    ByteString key = keys.key(number + lifetime);
-                    batch.add(EtcdClient.deleteOp(key));
+                    batch.add(EtcdClient.deleteOp(keys.key(number + lifetime)));
                 }
             }
         }

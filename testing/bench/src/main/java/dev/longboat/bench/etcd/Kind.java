@@ -2,7 +2,6 @@ package dev.longboat.bench.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.RequestOp;
-import java.util.SplittableRandom;
 
 /// A kind of object, with the sizes that `docs/sizing.md` assumes. Keys sort as their numbers do.
 /// Immutable.
@@ -20,7 +19,7 @@ enum Kind {
     private static final long STRIDE = 15_485_863;
 
     /// Values are slices of these bytes, so making one costs nothing.
-    private static final ByteString NOISE = noise();
+    private static final ByteString NOISE = AgedKeys.noise(4 << 20, 1);
 
     private final String prefix;
     private final int valueBytes;
@@ -28,12 +27,6 @@ enum Kind {
     Kind(String prefix, int valueBytes) {
         this.prefix = ROOT + prefix;
         this.valueBytes = valueBytes;
-    }
-
-    private static ByteString noise() {
-        byte[] bytes = new byte[4 << 20];
-        new SplittableRandom(1).nextBytes(bytes);
-        return ByteString.copyFrom(bytes);
     }
 
     int valueBytes() {

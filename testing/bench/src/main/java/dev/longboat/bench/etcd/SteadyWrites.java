@@ -78,6 +78,7 @@ record SteadyWrites(int nodes, int perSecond, double seconds) {
         for (long call = 0; call < perSecond * seconds; call++) {
             RequestOp put = (call % POD_EVERY == 0 ? Kind.POD : Kind.LEASE).put(nodes, first + call);
             ByteString key = put.getRequestPut().getKey();
+            ByteString value = put.getRequestPut().getValue();
             TxnRequest request = TxnRequest.newBuilder()
                     .addCompare(Compare.newBuilder()
                             .setKey(key)
@@ -93,13 +94,8 @@ record SteadyWrites(int nodes, int perSecond, double seconds) {
                 if (!response.getSucceeded()) {
                     throw new IllegalStateException("a write did not find " + key.toStringUtf8());
                 }
-                return new Written(
-                        CheckedWatch.Change.of(
-                                response.getHeader().getRevision(),
-                                key,
-                                put.getRequestPut().getValue()),
-                        dueNanos,
-                        nanos);
+                long revision = response.getHeader().getRevision();
+                return new Written(CheckedWatch.Change.of(revision, key, value), dueNanos, nanos);
             }));
         }
         return calls.stream().map(CompletableFuture::join).toList();

@@ -20,6 +20,7 @@ import dev.longboat.proto.v1.EraseRequest;
 import dev.longboat.proto.v1.HistoryRequest;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.SessionRequest;
+import dev.longboat.proto.v1.SetStreamRequest;
 import dev.longboat.proto.v1.WatchRequest;
 import io.grpc.MethodDescriptor;
 import java.nio.charset.StandardCharsets;
@@ -48,21 +49,19 @@ record AbuseKind(String name, String words, Intensity.Scale scale, AbuseSetup se
                     "ask for ranges of 8 MiB and read no answer",
                     Intensity.Scale.count(16, 40),
                     AbuseSetup.of(InitialData.LARGE_VALUES).with(Neighbour.SWAPPER),
-                    holding(_ -> Opening.unread(LongboatGrpc.getRangeMethod(), Requests.range(STOCK + "large/")))),
+                    holding(_ -> Opening.range(STOCK + "large/"))),
             new AbuseKind(
                     "unread-values",
                     "stream values of 1 MiB and stop reading",
                     Intensity.Scale.count(16, 100),
                     AbuseSetup.of(InitialData.LARGE_VALUES),
-                    holding(i -> Opening.unread(
-                                    LongboatGrpc.getGetStreamMethod(), Requests.get(STOCK + "large/" + i % 8))
-                            .taking(1))),
+                    holding(i -> Opening.value(STOCK + "large/" + i % 8).taking(1))),
             new AbuseKind(
                     "unread-watches",
                     "watch large values from the past on and read nothing",
                     Intensity.Scale.count(16, 100),
                     AbuseSetup.of(InitialData.LARGE_VALUES),
-                    holding(_ -> Opening.unread(LongboatGrpc.getWatchMethod(), Requests.watch(STOCK, 2)))),
+                    holding(_ -> Opening.watch(STOCK, 2))),
             new AbuseKind(
                     "unread-sessions",
                     "ask for 60,000 bytes forty times in each session and read no answer",
@@ -94,7 +93,7 @@ record AbuseKind(String name, String words, Intensity.Scale scale, AbuseSetup se
                             .giving(Footprint.Part.DISK),
                     // With more uploads, the server might refuse the writes.
                     (server, client, intensity) -> client % 8 == 0
-                            ? new HeldCalls(server, 1, _ -> hangingUpload())
+                            ? new HeldCalls(server, 1, _ -> upload(2))
                             : Actors.writes(server, intensity.count(), _ -> overwriting(client, 1 << 20))),
             new AbuseKind(
                     "broken-uploads",
@@ -199,9 +198,7 @@ record AbuseKind(String name, String words, Intensity.Scale scale, AbuseSetup se
                     Intensity.Scale.count(1, 1),
                     AbuseSetup.of(InitialData.LARGE_VALUES).with(Neighbour.QUITTER),
                     (server, _, _) -> Actors.droppedCalls(
-                            server,
-                            i -> Opening.unread(LongboatGrpc.getRangeMethod(), Requests.range(STOCK))
-                                    .taking(i % 2))),
+                            server, i -> Opening.range(STOCK).taking(i % 2))),
             new AbuseKind(
                     "reset-requests",
                     "begin hundreds of sets, send a long request for each, and reset it",
@@ -275,11 +272,10 @@ record AbuseKind(String name, String words, Intensity.Scale scale, AbuseSetup se
     }
 
     private static Actor silentUploads(TargetServer server, int client, Intensity intensity) {
-        var head = Opening.endless(
-                LongboatGrpc.getSetStreamMethod(), List.of(Requests.head(HostileKeys.PREFIX + "upload")));
+        Opening<?, ?> head = upload(0);
         // Smaller and smaller calls take what the others leave of the budget.
         Actor smaller = new HeldCalls(server, 24, i -> gathering(50, 60_000 >> i % 12));
-        return Actors.inTurn(List.of(new HeldCalls(server, intensity.count(), _ -> head), smaller));
+        return Actors.inTurn(new HeldCalls(server, intensity.count(), _ -> head), smaller, 1);
     }
 
     private static Opening<?, ?> unreadSession() {
@@ -289,14 +285,12 @@ record AbuseKind(String name, String words, Intensity.Scale scale, AbuseSetup se
         return Opening.endless(LongboatGrpc.getSessionMethod(), gets);
     }
 
-    /// Returns an upload that is long enough for the store to have begun to write it to disk.
-    private static Opening<?, ?> hangingUpload() {
-        return Opening.endless(
-                LongboatGrpc.getSetStreamMethod(),
-                List.of(
-                        Requests.head(HostileKeys.PREFIX + "upload"),
-                        Requests.chunk(1 << 20),
-                        Requests.chunk(1 << 20)));
+    /// Returns an upload that stops after some chunks of 1 MiB. With two of them, the store has
+    /// begun to write it to disk.
+    private static Opening<?, ?> upload(int chunks) {
+        List<SetStreamRequest> parts = new ArrayList<>(Collections.nCopies(chunks, Requests.chunk(1 << 20)));
+        parts.addFirst(Requests.head(HostileKeys.PREFIX + "upload"));
+        return Opening.endless(LongboatGrpc.getSetStreamMethod(), parts);
     }
 
     private static Opening<?, ?> gathering(int keys, int bytes) {
@@ -342,28 +336,18 @@ record AbuseKind(String name, String words, Intensity.Scale scale, AbuseSetup se
     /// Watches keys that no client writes, and writes others, so that the server has to find out
     /// that none of the watches is concerned.
     private static Actor watching(TargetServer server, int client, Intensity intensity) {
-        Actor watches = new HeldCalls(
-                server,
-                intensity.count(),
-                i -> Opening.unread(
-                        LongboatGrpc.getWatchMethod(), Requests.watch("tenant/" + client + "/" + i + "/", 0)));
-        List<Actor> turn = new ArrayList<>(Collections.nCopies(100, watches));
-        turn.addFirst(Actors.writes(server, Integer.MAX_VALUE, i -> manyRows(client, i, 10)));
-        return Actors.inTurn(turn);
+        Actor watches =
+                new HeldCalls(server, intensity.count(), i -> Opening.watch("tenant/" + client + "/" + i + "/", 0));
+        return Actors.inTurn(Actors.writes(server, Integer.MAX_VALUE, i -> manyRows(client, i, 10)), watches, 100);
     }
 
     /// Begins ranges between many writes, and stops reading them. Each range sees other keys in
     /// memory, and keeps them there if the server lets it.
     private static Actor standing(TargetServer server, int client, Intensity intensity) {
-        Actor ranges = new HeldCalls(
-                server,
-                4,
-                _ -> Opening.unread(LongboatGrpc.getRangeMethod(), Requests.range(STOCK + "large/"))
-                        .taking(1));
+        Actor ranges =
+                new HeldCalls(server, 4, _ -> Opening.range(STOCK + "large/").taking(1));
         Actor writes = Actors.writes(server, intensity.count(), i -> manyRows(client, i, 1_000));
-        List<Actor> turn = new ArrayList<>(Collections.nCopies(40, writes));
-        turn.addFirst(ranges);
-        return Actors.inTurn(turn);
+        return Actors.inTurn(ranges, writes, 40);
     }
 
     private static Transaction manyRows(int client, int turn, int keyBytes) {

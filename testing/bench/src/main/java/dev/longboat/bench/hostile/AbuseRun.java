@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Carries out one [AbuseScenario] on a new server. Honest clients work there all the time,
 /// together with more honest clients and with hostile ones in turn. Then all clients stop, and what
@@ -40,9 +41,7 @@ final class AbuseRun {
 
     private final AbuseScenario scenario;
     private final Crowd crowd;
-    private final ServiceLevel.Terms terms;
     private final Complaints complaints;
-    private final AtomicReference<ServiceClock> clock = new AtomicReference<>(new ServiceClock());
     private final List<PairChecker> checkers = new ArrayList<>();
     private final List<PairChecker> friends = new ArrayList<>();
     private final List<HonestActor> neighbours = new ArrayList<>();
@@ -50,10 +49,11 @@ final class AbuseRun {
     /// Whether a client waits for an answer that never comes. Nothing more can be learnt then.
     private boolean stuck;
 
-    AbuseRun(AbuseScenario scenario, Crowd crowd, ServiceLevel.Terms terms, Complaints complaints) {
+    private volatile ServiceClock clock = new ServiceClock();
+
+    AbuseRun(AbuseScenario scenario, Crowd crowd, Complaints complaints) {
         this.scenario = scenario;
         this.crowd = crowd;
-        this.terms = terms;
         this.complaints = complaints;
     }
 
@@ -79,25 +79,26 @@ final class AbuseRun {
     }
 
     private List<HonestActor> all() {
-        List<HonestActor> all = new ArrayList<>(neighbours);
-        all.addAll(checkers);
-        all.addAll(friends);
-        return all;
+        return Stream.of(neighbours, checkers, friends)
+                .<HonestActor>flatMap(List::stream)
+                .toList();
     }
 
     private void invite(TargetServer server) {
         Random seeds = new Random(scenario.clientSeed());
-        IntStream.range(0, crowd.checkers()).forEach(i -> checkers.add(checker(server, "keeper-" + i, seeds, clock)));
+        IntStream.range(0, crowd.checkers())
+                .forEach(i -> checkers.add(checker(server, "keeper-" + i, seeds, () -> clock)));
         // The clients that take the place of the hostile ones are not measured.
-        AtomicReference<ServiceClock> nobodys = new AtomicReference<>(new ServiceClock());
-        IntStream.range(0, crowd.others()).forEach(i -> friends.add(checker(server, "friend-" + i, seeds, nobodys)));
+        ServiceClock nobody = new ServiceClock();
+        IntStream.range(0, crowd.others())
+                .forEach(i -> friends.add(checker(server, "friend-" + i, seeds, () -> nobody)));
         for (Neighbour neighbour : scenario.neighbours()) {
             neighbours.add(neighbour.open(server, complaints));
         }
     }
 
-    private PairChecker checker(TargetServer server, String name, Random seeds, AtomicReference<ServiceClock> timed) {
-        return new PairChecker(server.endpoint(), WatchChecker.PREFIX + name, seeds.nextLong(), complaints, timed::get);
+    private PairChecker checker(TargetServer server, String name, Random seeds, Supplier<ServiceClock> timed) {
+        return new PairChecker(server.endpoint(), WatchChecker.PREFIX + name, seeds.nextLong(), complaints, timed);
     }
 
     /// Lets the clients work until the scenario is complete or the server ends.
@@ -125,7 +126,8 @@ final class AbuseRun {
             List<Actor> hostile = hostile(server);
             act(server, hostile, new ServiceClock(), WARM_UP); // An attack takes a moment to build up.
             act(server, hostile, besieged, crowd.slice());
-            await(server, "a server gives back what is not needed, whoever hangs", before, scenario.givenMeanwhile());
+            AbuseSetup setup = scenario.abuseKind().setup();
+            await(server, "a server gives back what is not needed, whoever hangs", before, setup.given());
             hostile.forEach(Actor::close);
         }
         if (!stuck && !server.hasEnded()) {
@@ -136,11 +138,11 @@ final class AbuseRun {
 
     private void judge(ServiceLevel besieged, ServiceLevel beside) {
         complaints.expect(
-                besieged.hasFewRefusals(terms),
+                besieged.hasFewRefusals(),
                 "hostile clients do not use up what honest ones need",
                 () -> besieged.refusals() + " of " + besieged.calls() + " calls were refused, one with: "
                         + besieged.refusal());
-        List<String> delays = besieged.delays(beside, terms);
+        List<String> delays = besieged.delays(beside);
         complaints.expectInTime(
                 delays.isEmpty(), "hostile clients do not slow honest ones down", () -> String.join("; ", delays));
     }
@@ -156,11 +158,11 @@ final class AbuseRun {
         if (stuck) {
             return;
         }
-        clock.set(timing);
+        clock = timing;
         List<Actor> actors = new ArrayList<>(checkers);
         actors.addAll(neighbours);
         actors.addAll(others);
-        stuck = !new ActorGroup(actors, () -> !server.process().isAlive()).act(time);
+        stuck = !ActorGroup.act(actors, time, () -> !server.process().isAlive());
         complaints.expectInTime(!stuck, "every call ends", () -> "one was still under way 40 s after its time");
         timing.ran(time.toNanos());
     }

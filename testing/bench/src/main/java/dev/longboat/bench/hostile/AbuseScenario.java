@@ -73,11 +73,6 @@ record AbuseScenario(
                 .toList();
     }
 
-    /// Returns what the server has to give back even before the hostile clients have gone.
-    Set<Footprint.Part> givenMeanwhile() {
-        return abuseKind.setup().given();
-    }
-
     /// Returns what the server has to give back after the hostile clients have gone.
     Set<Footprint.Part> givenAfterwards() {
         Set<Footprint.Part> parts = EnumSet.of(Footprint.Part.HEAP, Footprint.Part.HANDLES);

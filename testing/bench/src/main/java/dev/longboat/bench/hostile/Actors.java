@@ -4,7 +4,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.Transaction;
 import dev.longboat.bench.hostile.actor.Actor;
 import dev.longboat.bench.hostile.actor.BegunCall;
-import dev.longboat.bench.hostile.actor.OpenChannel;
 import dev.longboat.bench.hostile.actor.Opening;
 import dev.longboat.bench.hostile.actor.TargetServer;
 import dev.longboat.client.LongboatClient;
@@ -29,12 +28,12 @@ final class Actors {
 
     private Actors() {}
 
-    /// Makes the steps of several actors in turn.
-    static Actor inTurn(List<Actor> parts) {
+    /// Makes one step of an actor, then so many of another, and so on.
+    static Actor inTurn(Actor one, Actor other, int steps) {
         AtomicInteger turn = new AtomicInteger();
         return Actor.closing(
-                () -> parts.forEach(Actor::close),
-                () -> parts.get(turn.getAndIncrement() % parts.size()).act());
+                () -> List.of(one, other).forEach(Actor::close),
+                () -> (turn.getAndIncrement() % (1 + steps) == 0 ? one : other).act());
     }
 
     /// Writes up to `count` transactions, one after the other.
@@ -64,7 +63,7 @@ final class Actors {
 
     /// Begins calls, and cancels each as soon as it has the messages that it was going to take.
     static Actor droppedCalls(TargetServer server, IntFunction<Opening<?, ?>> openings) {
-        ManagedChannel channel = OpenChannel.to(server);
+        ManagedChannel channel = server.openChannel();
         AtomicInteger begun = new AtomicInteger();
         return Actor.closing(channel::shutdownNow, () -> {
             BegunCall call = BegunCall.begin(channel, openings.apply(begun.getAndIncrement()));

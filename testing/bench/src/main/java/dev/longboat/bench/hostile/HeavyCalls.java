@@ -1,7 +1,6 @@
 package dev.longboat.bench.hostile;
 
 import dev.longboat.bench.hostile.actor.Actor;
-import dev.longboat.bench.hostile.actor.OpenChannel;
 import dev.longboat.bench.hostile.actor.TargetServer;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
@@ -31,7 +30,7 @@ final class HeavyCalls<Q, A> implements Actor {
     /// @param count how many calls it keeps under way
     /// @param requests returns the request of the call with a given number, from 0
     HeavyCalls(TargetServer server, int count, MethodDescriptor<Q, A> method, IntFunction<Q> requests) {
-        this.channel = OpenChannel.to(server);
+        this.channel = server.openChannel();
         this.free = new Semaphore(count);
         this.method = method;
         this.requests = requests;

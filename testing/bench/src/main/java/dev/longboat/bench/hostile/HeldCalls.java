@@ -2,7 +2,6 @@ package dev.longboat.bench.hostile;
 
 import dev.longboat.bench.hostile.actor.Actor;
 import dev.longboat.bench.hostile.actor.BegunCall;
-import dev.longboat.bench.hostile.actor.OpenChannel;
 import dev.longboat.bench.hostile.actor.Opening;
 import dev.longboat.bench.hostile.actor.TargetServer;
 import io.grpc.ManagedChannel;
@@ -26,7 +25,7 @@ final class HeldCalls implements Actor {
     /// @param count how many calls it holds
     /// @param openings returns how to begin the call with a given number, from 0
     HeldCalls(TargetServer server, int count, IntFunction<Opening<?, ?>> openings) {
-        this.channel = OpenChannel.to(server);
+        this.channel = server.openChannel();
         this.count = count;
         this.openings = openings;
     }

@@ -3,7 +3,6 @@ package dev.longboat.bench.hostile;
 import dev.longboat.bench.checking.Findings;
 import dev.longboat.bench.checking.Trial;
 import dev.longboat.bench.hostile.honest.Complaints;
-import dev.longboat.bench.hostile.honest.ServiceLevel;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerSettings;
 import dev.longboat.rig.Tool;
@@ -99,7 +98,7 @@ public final class HostileLab {
         Complaints complaints = new Complaints(occasion, findings.tally());
         int before = findings.tally().violations().size();
         Processors start = Processors.now();
-        System.err.println("    " + new AbuseRun(scenario, crowd, ServiceLevel.Terms.USUAL, complaints).run(settings));
+        System.err.println("    " + new AbuseRun(scenario, crowd, complaints).run(settings));
         judgeTimes(complaints, Processors.now().othersSince(start), findings);
         findings.tally().violations().stream()
                 .skip(before)

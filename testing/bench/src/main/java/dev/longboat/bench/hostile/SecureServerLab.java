@@ -1,7 +1,7 @@
 package dev.longboat.bench.hostile;
 
-import dev.longboat.bench.checking.Findings;
-import dev.longboat.bench.checking.Tally;
+import dev.longboat.bench.checking.Lab;
+import dev.longboat.bench.checking.Trial;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Network;
 import dev.longboat.rig.Network.Machine;
@@ -21,7 +21,7 @@ import java.util.regex.MatchResult;
 /// A server that was started with `--secure`, and two other machines. One logs in by the line that
 /// the start screen shows. The other has no credentials, and must get nothing. Everything that goes
 /// over the network is recorded, and nothing secret may be in it. Confined to the main thread.
-public final class SecureServerLab {
+public final class SecureServerLab extends Lab {
 
     private static final String KEY = "harbour/secret-key";
     private static final String VALUE = "a value that nobody reads along";
@@ -33,13 +33,10 @@ public final class SecureServerLab {
     private static final String GUESS = "harbour/guess";
 
     private final Volume volume;
-    private final Findings findings;
-    private final Tally tally;
 
-    public SecureServerLab(Volume volume, Findings findings) {
+    public SecureServerLab(Volume volume, Trial trial) {
+        super(trial);
         this.volume = volume;
-        this.findings = findings;
-        this.tally = findings.tally();
     }
 
     /// Says what this machine lacks for this; empty when it has everything.
@@ -51,7 +48,7 @@ public final class SecureServerLab {
         volume.renew();
         findings.count("stores", 1);
         findings.round();
-        Path recording = volume.log().resolveSibling("recording");
+        Path recording = volume.directory().resolve("recording");
         try (Network network = new Network()) {
             Machine home = network.add();
             String tcpdump = Tool.find("tcpdump").orElseThrow().toString();
@@ -62,7 +59,7 @@ public final class SecureServerLab {
                     "--listen=" + home.address(),
                     "--memory=64MiB",
                     "--data=" + volume.data());
-            Path screen = volume.log();
+            Path screen = volume.settings().log();
             try (Child listener =
                             new Child(network.middle().command(record), Map.of(), screen.resolveSibling("tcpdump"));
                     Child server = new Child(home.command(serve), Map.of(), screen)) {
@@ -87,7 +84,7 @@ public final class SecureServerLab {
 
     /// Logs in from another machine, writes a value there, and reads it.
     private void logIn(Machine machine, MatchResult login, String password) throws IOException {
-        Path home = Files.createDirectories(volume.log().resolveSibling("client"));
+        Path home = Files.createDirectories(volume.directory().resolve("client"));
         Path file = Files.writeString(home.resolve("password"), password);
         Map<String, String> settings = Map.of("XDG_CONFIG_HOME", home.toString());
         String line = "login %s --ca-fingerprint %s --password-file=%s".formatted(login.group(1), login.group(2), file);

@@ -1,11 +1,14 @@
 package dev.longboat.bench.load;
 
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Reads and writes numbers of bytes as people write them. Immutable.
 public final class Bytes {
     private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final int STEP = 1024;
+    private static final Pattern FORM = Pattern.compile("(\\p{Nd}{1,12})\\p{javaWhitespace}*(?:([kmg])(?:i?b)?|b?)");
 
     private Bytes() {}
 
@@ -25,20 +28,9 @@ public final class Bytes {
     ///
     /// @throws IllegalArgumentException when the text has another form, or the number is too large
     public static long parse(String text) {
-        String lower = text.strip().toLowerCase(Locale.ROOT);
-        int digits = 0;
-        while (digits < lower.length() && Character.isDigit(lower.charAt(digits))) {
-            digits++;
-        }
-        String unit = lower.substring(digits).strip();
-        int power = switch (unit) {
-            case "", "b" -> 0;
-            case "k", "kb", "kib" -> 1;
-            case "m", "mb", "mib" -> 2;
-            case "g", "gb", "gib" -> 3;
-            default -> -1;
-        };
-        long count = digits == 0 || digits > 12 || power < 0 ? -1 : Long.parseLong(lower.substring(0, digits));
+        Matcher form = FORM.matcher(text.strip().toLowerCase(Locale.ROOT));
+        long count = form.matches() ? Long.parseLong(form.group(1)) : -1;
+        int power = count < 0 || form.group(2) == null ? 0 : 1 + "kmg".indexOf(form.group(2));
         if (count < 0 || count > Long.MAX_VALUE >> (10 * power)) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not a number of bytes such as 512, 4k or 1MiB (units of 1,024)");

@@ -131,8 +131,9 @@ public final class Dataset {
         return (int) Math.floorMod(scatter(i), (long) RANDOM_BYTES);
     }
 
-    /// Maps numbers to numbers, each to another one, so that no order is left.
-    static long scatter(long i) {
+    /// Maps numbers to numbers, each to another one, so that no order is left. This is the
+    /// finalizer of SplitMix64.
+    public static long scatter(long i) {
         long mixed = (i ^ i >>> 30) * 0xbf58476d1ce4e5b9L;
         mixed = (mixed ^ mixed >>> 27) * 0x94d049bb133111ebL;
         return mixed ^ mixed >>> 31;

@@ -3,56 +3,41 @@ package dev.longboat.bench.load;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.ToLongFunction;
 
 /// Chooses the pairs for the operations of a load. Immutable; what it makes is safe for concurrent
 /// use.
 public enum Distribution {
     /// Every pair is equally likely.
-    UNIFORM {
-        @Override
-        Chooser chooser(long pairs) {
-            return Chooser.same(random -> random.nextLong(pairs));
-        }
-    },
+    UNIFORM,
     /// Every write makes a new pair. Reads choose among the loaded pairs, which are all equally
     /// likely.
-    GROWING {
-        @Override
-        Chooser chooser(long pairs) {
-            AtomicLong next = new AtomicLong(pairs);
-            return new Chooser(random -> random.nextLong(pairs), _ -> next.getAndIncrement());
-        }
-    },
+    GROWING,
     /// Every pair is chosen once, in order, and then again from the start.
-    ONCE {
-        @Override
-        Chooser chooser(long pairs) {
-            AtomicLong next = new AtomicLong();
-            return Chooser.same(_ -> Math.floorMod(next.getAndIncrement(), pairs));
-        }
-    };
-
-    /// Draws the number of a pair.
-    interface Draw {
-        long next(SplittableRandom random);
-    }
+    ONCE;
 
     /// Chooses pairs for all clients of a run.
-    record Chooser(Draw reads, Draw writes) {
-        private static Chooser same(Draw draw) {
-            return new Chooser(draw, draw);
-        }
+    record Chooser(ToLongFunction<SplittableRandom> reads, ToLongFunction<SplittableRandom> writes) {
 
         long read(SplittableRandom random) {
-            return reads.next(random);
+            return reads.applyAsLong(random);
         }
 
         long write(SplittableRandom random) {
-            return writes.next(random);
+            return writes.applyAsLong(random);
         }
     }
 
-    abstract Chooser chooser(long pairs);
+    Chooser chooser(long pairs) {
+        AtomicLong next = new AtomicLong();
+        ToLongFunction<SplittableRandom> any = random -> random.nextLong(pairs);
+        ToLongFunction<SplittableRandom> inTurn = _ -> Math.floorMod(next.getAndIncrement(), pairs);
+        return switch (this) {
+            case UNIFORM -> new Chooser(any, any);
+            case GROWING -> new Chooser(any, _ -> pairs + next.getAndIncrement());
+            case ONCE -> new Chooser(inTurn, inTurn);
+        };
+    }
 
     /// Returns the name of the distribution, such as `uniform`.
     @Override

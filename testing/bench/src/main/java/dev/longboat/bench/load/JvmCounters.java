@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -72,12 +71,10 @@ public record JvmCounters(double compilationSeconds) {
     }
 
     private static String text(ByteBuffer file, int start) {
-        int end = start;
-        while (file.get(end) != 0) {
-            end++;
+        StringBuilder text = new StringBuilder();
+        for (int at = start; file.get(at) != 0; at++) {
+            text.append((char) file.get(at));
         }
-        byte[] bytes = new byte[end - start];
-        file.get(start, bytes);
-        return new String(bytes, StandardCharsets.US_ASCII);
+        return text.toString();
     }
 }

@@ -45,9 +45,7 @@ public final class LiveLine {
 
     /// Shows how far a run with a known number of operations has come.
     public void show(long done, long total) {
-        if (isDue()) {
-            update(String.format(Locale.ROOT, "%s  %,d of %,d  %d %%", what, done, total, 100 * done / total));
-        }
+        update(String.format(Locale.ROOT, "%s  %,d of %,d  %d %%", what, done, total, 100 * done / total));
     }
 
     /// Clears the line, to make room for output that stays.
@@ -55,12 +53,8 @@ public final class LiveLine {
         draw("");
     }
 
-    private boolean isDue() {
-        return System.nanoTime() - shownNanos >= (isTerminal ? REDRAW_NANOS : LOG_NANOS);
-    }
-
     private void update(String line) {
-        if (isDue()) {
+        if (System.nanoTime() - shownNanos >= (isTerminal ? REDRAW_NANOS : LOG_NANOS)) {
             shownNanos = System.nanoTime();
             if (isTerminal) {
                 draw(line);

@@ -1,6 +1,5 @@
 package dev.longboat.bench.load;
 
-import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /// The results of a run of a load. Histograms are in nanoseconds. Immutable by agreement: nothing
@@ -15,39 +14,25 @@ import org.HdrHistogram.Histogram;
 public record Measured(
         long operations, double seconds, Histogram reads, Histogram writes, Usage server, Usage clients) {
 
-    /// Returns the results of a run without any operations.
-    public static Measured nothing() {
-        return new Measured(0, 0, new Histogram(3), new Histogram(3), Usage.NONE, Usage.NONE);
-    }
-
-    public double perSecond() {
-        return operations / seconds;
-    }
-
     /// Returns the latencies of all operations.
     public Histogram all() {
-        Histogram all = reads.copy();
-        all.add(writes);
-        return all;
+        return sum(reads, writes);
     }
 
-    /// Returns the results of several runs of one load together. Percentiles are taken from these.
-    public static Measured merged(List<Measured> runs) {
-        Measured first = runs.getFirst();
-        Histogram reads = first.reads.copy();
-        Histogram writes = first.writes.copy();
-        long operations = first.operations;
-        double seconds = first.seconds;
-        Usage server = first.server;
-        Usage clients = first.clients;
-        for (Measured run : runs.subList(1, runs.size())) {
-            reads.add(run.reads);
-            writes.add(run.writes);
-            operations += run.operations;
-            seconds += run.seconds;
-            server = server.and(run.server);
-            clients = clients.and(run.clients);
-        }
-        return new Measured(operations, seconds, reads, writes, server, clients);
+    /// Returns the results of this run and a later one together. Percentiles are taken from these.
+    public Measured and(Measured later) {
+        return new Measured(
+                operations + later.operations,
+                seconds + later.seconds,
+                sum(reads, later.reads),
+                sum(writes, later.writes),
+                server.and(later.server),
+                clients.and(later.clients));
+    }
+
+    private static Histogram sum(Histogram one, Histogram other) {
+        Histogram sum = one.copy();
+        sum.add(other);
+        return sum;
     }
 }

@@ -69,10 +69,11 @@ public record Usage(double cpuSeconds, long residentBytes, long readBytes, long 
                 writtenBytes + other.writtenBytes);
     }
 
-    private static long field(List<String> lines, String name) {
+    /// Returns the number in the line of a file of `/proc` that begins with a name; 0 without one.
+    static long field(List<String> lines, String name) {
         return lines.stream()
                 .filter(line -> line.startsWith(name))
-                .mapToLong(line -> Long.parseLong(line.substring(name.length()).strip()))
+                .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                 .findFirst()
                 .orElse(0);
     }

@@ -97,15 +97,10 @@ public record Workload(
 
     /// Returns a text such as `4 KiB, 50 % reads, 8 clients`.
     public String summary() {
-        return String.format(
-                Locale.ROOT,
-                "%s, %d %% reads, %d %s%s%s",
-                Bytes.text(valueBytes),
-                readPercent,
-                clients,
-                clients == 1 ? "client" : "clients",
-                distribution == Distribution.UNIFORM ? "" : ", " + distribution,
-                isOpenLoop() ? String.format(Locale.ROOT, ", %.0f/s due", perSecond) : "");
+        return Bytes.text(valueBytes) + ", " + readPercent + " % reads, " + clients
+                + (clients == 1 ? " client" : " clients")
+                + (distribution == Distribution.UNIFORM ? "" : ", " + distribution)
+                + (isOpenLoop() ? String.format(Locale.ROOT, ", %.0f/s due", perSecond) : "");
     }
 
     private static void check(String name, long value, long min, long max) {

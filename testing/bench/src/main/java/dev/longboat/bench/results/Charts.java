@@ -29,8 +29,6 @@ public final class Charts {
     private static final int WIDTH = 980;
     private static final int HEIGHT = 560;
     private static final int DOTS_PER_INCH = 144;
-    private static final String MEAN = "mean latency, ms";
-    private static final String RATE = "operations per second";
 
     /// The colour of each system, which is the same in all charts.
     private static final Map<String, String> COLORS = Map.ofEntries(
@@ -76,23 +74,21 @@ public final class Charts {
             XYChart chart = lines(
                     "Experiment 1: one client, " + share.getKey(),
                     share.getValue(),
-                    row -> log2(row.number("value_bytes")),
-                    Charts::meanMillis);
-            axes(chart, "length of a value", MEAN);
-            chart.setCustomXAxisTickLabelsFormatter(powers(Bytes::text));
+                    "length of a value",
+                    row -> Math.log(row.number("value_bytes")) / Math.log(2));
+            chart.setCustomXAxisTickLabelsFormatter(
+                    power -> power == Math.rint(power) ? Bytes.text(1L << power.intValue()) : "");
             save("latency-" + percent(share.getValue()), chart);
         }
     }
 
     private void clients(Rows rows) throws IOException {
         for (Map.Entry<String, Rows> share : rows.by(Charts::share).entrySet()) {
-            String title = "Experiment 3: 4 KiB, " + share.getKey();
             XYChart latency = lines(
-                    title + ", more and more clients",
+                    "Experiment 3: 4 KiB, " + share.getKey() + ", more and more clients",
                     share.getValue(),
-                    row -> row.number("per_second"),
-                    Charts::meanMillis);
-            axes(latency, RATE + "; each point has its number of clients", MEAN);
+                    "operations per second; each point has its number of clients",
+                    row -> row.number("per_second"));
             numberClients(latency, share.getValue());
             latency.getStyler().setXAxisLogarithmic(true);
             latency.setCustomXAxisTickLabelsFormatter(Charts::round);
@@ -132,15 +128,15 @@ public final class Charts {
 
     // ---- Drawing ----
 
-    /// Returns a chart with a line for each system.
-    private static XYChart lines(String title, Rows rows, Function<Row, Double> xs, Function<Row, Double> ys) {
+    /// Returns a chart with a line for the mean latency of each system.
+    private static XYChart lines(String title, Rows rows, String xTitle, Function<Row, Double> xs) {
         XYChart chart = new XYChart(WIDTH, HEIGHT);
         chart.setTitle(title);
-        rows.where(row -> ys.apply(row) > 0).by(row -> row.text("system")).forEach((system, own) -> {
+        rows.where(row -> meanMillis(row) > 0).by(row -> row.text("system")).forEach((system, own) -> {
             XYSeries series = chart.addSeries(
                     system,
                     own.list().stream().map(xs).toList(),
-                    own.list().stream().map(ys).toList());
+                    own.list().stream().map(Charts::meanMillis).toList());
             series.setMarker(SeriesMarkers.CIRCLE);
             series.setLineWidth(2);
             series.setLineStyle(List.of("echo", "disk").contains(system) ? SeriesLines.DASH_DASH : SeriesLines.SOLID);
@@ -150,6 +146,11 @@ public final class Charts {
                 series.setMarkerColor(color);
             }
         });
+        chart.setXAxisTitle(xTitle);
+        chart.setYAxisTitle("mean latency, ms");
+        style(chart.getStyler());
+        chart.getStyler().setYAxisLogarithmic(true);
+        chart.setCustomYAxisTickLabelsFormatter(Charts::round);
         return chart;
     }
 
@@ -180,14 +181,6 @@ public final class Charts {
         return chart;
     }
 
-    private static void axes(XYChart chart, String x, String y) {
-        chart.setXAxisTitle(x);
-        chart.setYAxisTitle(y);
-        style(chart.getStyler());
-        chart.getStyler().setYAxisLogarithmic(true);
-        chart.setCustomYAxisTickLabelsFormatter(Charts::round);
-    }
-
     private static void style(AxesChartStyler style) {
         style.setBaseFont(new Font(Font.SANS_SERIF, Font.PLAIN, 12));
         style.setChartBackgroundColor(Color.WHITE).setPlotBorderVisible(false).setLegendBorderColor(Color.WHITE);
@@ -211,15 +204,6 @@ public final class Charts {
             return "";
         }
         return rounded.scale() > 0 ? rounded.toPlainString() : Tables.count(rounded.longValue());
-    }
-
-    private static double log2(double value) {
-        return Math.log(value) / Math.log(2);
-    }
-
-    /// Returns the labels of an axis whose values are powers of two.
-    private static Function<Double, String> powers(Function<Long, String> text) {
-        return power -> power == Math.rint(power) ? text.apply(1L << power.intValue()) : "";
     }
 
     private static String percent(Rows rows) {

@@ -47,15 +47,9 @@ public final class Ratios {
         List<List<String>> rows = new ArrayList<>();
         for (String experiment : List.of(ExperimentNames.CLUSTER, ExperimentNames.FRESH_CLUSTER)) {
             Rows cells = merged.where("experiment", experiment);
-            List<Beside> cases = new ArrayList<>(clusters(cells));
-            cases.addAll(beside(cells, "longboat" + Product.CLUSTER_SUFFIX + UNARY, "etcd" + Product.CLUSTER_SUFFIX));
-            for (Beside both : cases) {
-                rows.add(row(
-                        (experiment.equals(ExperimentNames.FRESH_CLUSTER) ? "fresh, " : "warm, ")
-                                + Tables.workload(both.ours())
-                                + path(both.ours()),
-                        both));
-            }
+            String age = experiment.equals(ExperimentNames.FRESH_CLUSTER) ? "fresh, " : "warm, ";
+            besideEtcd(cells, Product.CLUSTER_SUFFIX)
+                    .forEach(both -> rows.add(row(age + Tables.workload(both.ours()) + path(both.ours()), both)));
         }
         return new Grid(header("workload", "etcd"), rows);
     }
@@ -65,7 +59,7 @@ public final class Ratios {
         Rows cells =
                 merged.where("experiment", PUTS).where(row -> !(row.has("clients", 1) && row.has("read_percent", 100)));
         List<List<String>> rows = new ArrayList<>();
-        Stream.concat(servers(cells).stream(), unary(cells).stream())
+        besideEtcd(cells, "")
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + path(both.ours()) + "; etcd", both)));
         beside(cells, Product.ETCD_API, "etcd")
                 .forEach(both -> rows.add(row(Tables.workload(both.ours()) + ", etcd's API; etcd", both)));
@@ -88,11 +82,13 @@ public final class Ratios {
     }
 
     private List<String> row(String label, Beside both) {
+        Spread ours = Tables.rate(figures, both.ours());
+        Spread theirs = Tables.rate(figures, both.theirs());
         return List.of(
                 label,
-                Tables.rate(figures, both.ours()).text(),
-                Tables.rate(figures, both.theirs()).text(),
-                Tables.number(rate(both.ours()) / rate(both.theirs())),
+                ours.text(),
+                theirs.text(),
+                Tables.number(ours.figure() / theirs.figure()),
                 Tables.pooled(figures, both.ours(), "p99_us").per(1e3).text(),
                 Tables.pooled(figures, both.theirs(), "p99_us").per(1e3).text());
     }
@@ -110,16 +106,10 @@ public final class Ratios {
         return merged.where("experiment", experiment).where("read_percent", readPercent);
     }
 
-    private static List<Beside> servers(Rows cells) {
-        return beside(cells, "longboat", "etcd");
-    }
-
-    private static List<Beside> unary(Rows cells) {
-        return beside(cells, "longboat" + UNARY, "etcd");
-    }
-
-    private static List<Beside> clusters(Rows cells) {
-        return beside(cells, "longboat" + Product.CLUSTER_SUFFIX, "etcd" + Product.CLUSTER_SUFFIX);
+    /// Returns the rows of our usual client, and then those of unary calls.
+    private static Stream<Beside> besideEtcd(Rows cells, String suffix) {
+        return Stream.of("", UNARY)
+                .flatMap(door -> beside(cells, "longboat" + suffix + door, "etcd" + suffix).stream());
     }
 
     private static List<Beside> beside(Rows cells, String ours, String theirs) {
@@ -129,9 +119,5 @@ public final class Ratios {
                     .forEach(other -> pairs.add(new Beside(own, other)));
         }
         return pairs;
-    }
-
-    private double rate(Row cell) {
-        return Tables.rate(figures, cell).figure();
     }
 }

@@ -136,7 +136,12 @@ public record Results(Path directory) {
 
     /// Returns whether a cell was measured completely.
     public boolean has(Row cell) throws IOException {
-        return !merged().where(row -> row.has(cell)).isEmpty();
+        return !merged().where(cell).isEmpty();
+    }
+
+    /// Returns whether a sheet has a row with these cells.
+    public boolean has(Sheet sheet, Row cells) throws IOException {
+        return !rows(sheet).where(cells).isEmpty();
     }
 
     /// Keeps all slices of a cell, and their sum.
@@ -145,10 +150,9 @@ public record Results(Path directory) {
     public List<Row> add(Row cell, List<Measured> slices) throws IOException {
         List<Row> rows = new ArrayList<>();
         for (int i = 0; i < slices.size(); i++) {
-            Row slice = cell.with("slice", i + 1);
-            rows.addAll(figures(slice, slices.get(i)));
+            rows.addAll(figures(cell.with("slice", i + 1), slices.get(i)));
         }
-        Measured together = Measured.merged(slices);
+        Measured together = slices.stream().reduce(Measured::and).orElseThrow();
         rows.addAll(figures(cell.with("slice", ALL), together));
         keepHistogram(cell, together);
         append(Sheet.FIGURES, rows); // This is last, so that a cell with figures is complete.

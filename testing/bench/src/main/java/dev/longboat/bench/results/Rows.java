@@ -1,6 +1,5 @@
 package dev.longboat.bench.results;
 
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,6 +36,11 @@ public record Rows(List<Row> list) implements Iterable<Row> {
         return where(row -> row.has(column, value));
     }
 
+    /// Returns the rows that have all of these cells.
+    public Rows where(Row cells) {
+        return where(row -> row.has(cells));
+    }
+
     /// Returns the different texts in a column, each once.
     public List<String> distinct(String column) {
         return List.copyOf(by(row -> row.text(column)).keySet());
@@ -67,15 +71,8 @@ public record Rows(List<Row> list) implements Iterable<Row> {
                 : new Spread(sorted[sorted.length / 2], sorted[0], sorted[sorted.length - 1]);
     }
 
-    /// Returns the row with the largest number in a column; an empty row when there are none.
-    Row largest(String column) {
-        return list.stream()
-                .max(Comparator.comparingDouble(row -> row.number(column)))
-                .orElse(Row.EMPTY);
-    }
-
     /// Returns the largest number in a column; 0 when there are no rows.
     public double most(String column) {
-        return largest(column).number(column);
+        return spread(column).most();
     }
 }

@@ -2,28 +2,20 @@ package dev.longboat.bench.results;
 
 import dev.longboat.bench.load.Bytes;
 import dev.longboat.bench.load.Distribution;
+import dev.longboat.bench.results.Grid.Column;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 
 /// Makes tables of the figures. Throughput is that of the median slice, and latencies are those of
 /// all slices together. A figure of several slices, rounds or starts is shown as a [Spread].
 /// Immutable; holds no state.
 public final class Tables {
-    private static final String PER_SECOND = "per second";
-
-    /// A number that each cell of an experiment has, with its title and unit.
-    private record Figure(String title, Function<Row, String> text) {
-
-        static Figure latency(String title, Rows figures, String column) {
-            return new Figure(title, row -> pooled(figures, row, column).text());
-        }
-    }
 
     private Tables() {}
 
@@ -33,27 +25,20 @@ public final class Tables {
         Rows figures = results.rows(Sheet.FIGURES);
         for (String experiment : List.of(ExperimentNames.LATENCY, ExperimentNames.SCALE, ExperimentNames.ENGINE)) {
             Rows merged = results.merged().where("experiment", experiment);
-            all.put(
-                    experiment + ": throughput and mean latency",
-                    matrix(
-                            merged,
-                            new Figure(
-                                    "operations a second",
-                                    row -> rate(figures, row).text()),
-                            Figure.latency("mean latency, us", figures, "mean_us")));
-            all.put(
-                    experiment + ": p50, p99 and p99.9",
-                    matrix(
-                            merged,
-                            Figure.latency("p50, us", figures, "p50_us"),
-                            Figure.latency("p99, us", figures, "p99_us"),
-                            Figure.latency("p99.9, us", figures, "p999_us")));
+            Column<Row> rate = new Column<>(
+                    "operations a second", row -> rate(figures, row).text());
+            Column<Row> mean = latency("mean latency, us", figures, "mean_us");
+            List<Column<Row>> percentiles = List.of(
+                    latency("p50, us", figures, "p50_us"),
+                    latency("p99, us", figures, "p99_us"),
+                    latency("p99.9, us", figures, "p999_us"));
+            all.put(experiment + ": throughput and mean latency", matrix(merged, List.of(rate, mean)));
+            all.put(experiment + ": p50, p99 and p99.9", matrix(merged, percentiles));
         }
 
         all.put(ExperimentNames.PREFIX, prefixes(results));
 
-        Rows starts = results.rows(Sheet.RESTARTS);
-        all.put("restarts", restarts(starts));
+        all.put("restarts", restarts(results.rows(Sheet.RESTARTS)));
 
         all.put("restarts: uncached", restarts(results.rows(Sheet.UNCACHED)));
         all.putAll(Ratios.all(results));
@@ -65,49 +50,40 @@ public final class Tables {
     /// Returns the table of one workload of an experiment, with a row for each system.
     ///
     /// @param figures all figures, including those of slices
-    /// @param merged  the row of each system that sums up all operations and slices
-    public static Grid cell(Rows figures, List<Row> merged) {
-        Row first = merged.isEmpty() ? Row.EMPTY : merged.getFirst();
-        return new Grid(
-                List.of(
-                        "system",
-                        PER_SECOND,
-                        "mean us",
-                        "p50 us",
-                        "p99 us",
-                        "p99.9 us",
-                        "CPU us each",
-                        "x " + first.text("system")),
-                merged.stream()
-                        .map(row -> List.of(
-                                row.text("system"),
-                                rate(figures, row).text(),
-                                pooled(figures, row, "mean_us").text(),
-                                pooled(figures, row, "p50_us").text(),
-                                pooled(figures, row, "p99_us").text(),
-                                pooled(figures, row, "p999_us").text(),
-                                number(row.number("server_cpu_s") * 1e6 / row.number("operations")),
-                                decimal(rate(figures, row).figure()
-                                        / rate(figures, first).figure())))
-                        .toList());
+    /// @param merged  the row of each system that sums up all operations and slices, by its name
+    public static Grid cell(Rows figures, Map<String, Row> merged) {
+        Row first = merged.values().stream().findFirst().orElse(Row.EMPTY);
+        double firstRate = rate(figures, first).figure();
+        List<Column<Row>> columns = List.of(
+                new Column<>("per second", row -> rate(figures, row).text()),
+                latency("mean us", figures, "mean_us"),
+                latency("p50 us", figures, "p50_us"),
+                latency("p99 us", figures, "p99_us"),
+                latency("p99.9 us", figures, "p999_us"),
+                new Column<>("CPU us each", row -> number(row.number("server_cpu_s") * 1e6 / row.number("operations"))),
+                new Column<>(
+                        "x " + first.text("system"),
+                        row -> decimal(rate(figures, row).figure() / firstRate)));
+        return Grid.of("system", merged, columns);
+    }
+
+    private static Column<Row> latency(String title, Rows figures, String column) {
+        return new Column<>(title, row -> pooled(figures, row, column).text());
     }
 
     /// Returns a table with a column for each system. Each figure has a title row, and then a row
     /// for each workload.
-    private static Grid matrix(Rows merged, Figure... figures) {
+    private static Grid matrix(Rows merged, List<Column<Row>> figures) {
         List<String> systems = merged.distinct("system");
-        List<String> header = new ArrayList<>(List.of("workload"));
-        header.addAll(systems);
+        List<String> header = Grid.cells("workload", systems.stream());
         List<List<String>> rows = new ArrayList<>();
-        for (Figure figure : merged.isEmpty() ? List.<Figure>of() : List.of(figures)) {
-            List<String> title = new ArrayList<>(Collections.nCopies(header.size(), ""));
-            title.set(0, "**" + figure.title() + "**");
-            rows.add(title);
+        for (Column<Row> figure : merged.isEmpty() ? List.<Column<Row>>of() : figures) {
+            rows.add(Grid.cells("**" + figure.title() + "**", systems.stream().map(_ -> "")));
             merged.by(Tables::workload).forEach((workload, cells) -> {
                 List<String> line = new ArrayList<>(List.of(workload));
                 for (String system : systems) {
                     Rows cell = cells.where("system", system);
-                    line.add(cell.isEmpty() ? "" : figure.text().apply(cell.first()));
+                    line.add(cell.isEmpty() ? "" : figure.cell().apply(cell.first()));
                 }
                 rows.add(line);
             });
@@ -121,61 +97,47 @@ public final class Tables {
     public static String workload(Row row) {
         return Bytes.text(row.whole("value_bytes")) + ", "
                 + (row.has("read_percent", 0) ? "puts" : row.text("read_percent") + " % reads") + ", "
-                + clients(row)
+                + row.text("clients") + (row.has("clients", 1) ? " client" : " clients")
                 + (row.has("distribution", Distribution.UNIFORM) ? "" : ", " + row.text("distribution"))
                 + (row.has("experiment", ExperimentNames.ENGINE) ? ", " + count(row.whole("pairs")) + " pairs" : "");
     }
 
-    static String clients(Row row) {
-        return row.text("clients") + (row.has("clients", 1) ? " client" : " clients");
-    }
-
     public static Grid prefixes(Results results) throws IOException {
-        List<List<String>> rows = new ArrayList<>();
-        results.rows(Sheet.PREFIXES)
-                .by(Tables::store)
-                .forEach((store, rounds) -> rows.add(List.of(
-                        store,
-                        Integer.toString(rounds.list().size()),
-                        prefixSpeed(rounds).text(),
-                        rounds.spread("server_cpu_s").text() + " s",
-                        mib(rounds.most("extra_rss_bytes")))));
-        return new Grid(
-                List.of("prefix read", "rounds", "MB/s, median", "CPU of the server", "memory it took more, at most"),
-                rows);
-    }
-
-    /// Returns how many MB of values were read in a second, in the median round.
-    static Spread prefixSpeed(Rows rounds) {
-        return rounds.spread(round -> round.number("user_bytes") / round.number("seconds") / 1e6);
+        Function<Row, String> store = row -> row.text("system") + ", " + count(row.whole("pairs")) + " pairs of "
+                + Bytes.text(row.whole("value_bytes"));
+        ToDoubleFunction<Row> speed = round -> round.number("user_bytes") / round.number("seconds") / 1e6;
+        List<Column<Rows>> columns = List.of(
+                new Column<>("rounds", rounds -> "" + rounds.list().size()),
+                new Column<>("MB/s, median", rounds -> rounds.spread(speed).text()),
+                new Column<>(
+                        "CPU of the server",
+                        rounds -> rounds.spread("server_cpu_s").text() + " s"),
+                new Column<>("memory it took more, at most", rounds -> mib(rounds.most("extra_rss_bytes"))));
+        return Grid.of("prefix read", results.rows(Sheet.PREFIXES).by(store), columns);
     }
 
     public static Grid restarts(Rows restarts) {
-        List<List<String>> rows = new ArrayList<>();
-        restarts.by(row -> row.text("system") + ", " + count(row.whole("pairs")) + ", after a " + row.text("end")
-                        + (row.has("cache_dropped", true) ? ", caches dropped" : ""))
-                .forEach((kind, starts) -> rows.add(List.of(
-                        kind,
-                        starts.spread("first_read_s")
-                                        .withFigure(starts.most("first_read_s"))
-                                        .text(Tables::decimal) + " s",
-                        starts.spread("cold_p50_us").text(),
-                        starts.spread("cold_p99_us").text(),
-                        starts.spread("cold_done_s").text(Tables::decimal) + " s",
-                        starts.spread("warm_p50_us").text(),
-                        starts.spread("warm_p99_us").text(),
-                        starts.spread("rss_bytes").text(Tables::mib))));
-        return new Grid(
-                List.of(
-                        "start",
+        Function<Row, String> kind = row -> row.text("system") + ", " + count(row.whole("pairs")) + ", after a "
+                + row.text("end") + (row.has("cache_dropped", true) ? ", caches dropped" : "");
+        List<Column<Rows>> columns = List.of(
+                new Column<>(
                         "first read, slowest",
-                        "cold p50 us",
-                        "cold p99 us",
-                        "all cold gets by",
-                        "warm p50 us",
-                        "warm p99 us",
-                        "memory"),
-                rows);
+                        starts -> seconds(starts.spread("first_read_s").withFigure(starts.most("first_read_s")))),
+                new Column<>(
+                        "cold p50 us", starts -> starts.spread("cold_p50_us").text()),
+                new Column<>(
+                        "cold p99 us", starts -> starts.spread("cold_p99_us").text()),
+                new Column<>("all cold gets by", starts -> seconds(starts.spread("cold_done_s"))),
+                new Column<>(
+                        "warm p50 us", starts -> starts.spread("warm_p50_us").text()),
+                new Column<>(
+                        "warm p99 us", starts -> starts.spread("warm_p99_us").text()),
+                new Column<>("memory", starts -> starts.spread("rss_bytes").text(Tables::mib)));
+        return Grid.of("start", restarts.by(kind), columns);
+    }
+
+    private static String seconds(Spread runs) {
+        return runs.text(Tables::decimal) + " s";
     }
 
     /// Returns the throughput of the median slice of a cell.
@@ -196,16 +158,6 @@ public final class Tables {
     }
 
     // ---- Words ----
-
-    /// Returns a text such as `etcd, 100 k pairs of 4 KiB`.
-    private static String store(Row row) {
-        return row.text("system") + ", " + pairs(row);
-    }
-
-    /// Returns a text such as `100 k pairs of 4 KiB`.
-    static String pairs(Row row) {
-        return count(row.whole("pairs")) + " pairs of " + Bytes.text(row.whole("value_bytes"));
-    }
 
     /// Returns a text such as `100 k` or `1.5 M`.
     public static String count(long number) {

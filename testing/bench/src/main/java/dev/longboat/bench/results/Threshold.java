@@ -1,6 +1,5 @@
 package dev.longboat.bench.results;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -58,16 +57,8 @@ public record Threshold(String operation, String figure, String comparison, doub
 
     /// Describes how a row violates this threshold.
     public String violation(Row row) {
-        return String.format(
-                Locale.ROOT,
-                "%s, %s bytes, %s %% reads, %s clients: %s %s is %s, not %s",
-                row.text("system"),
-                row.text("value_bytes"),
-                row.text("read_percent"),
-                row.text("clients"),
-                operation,
-                figure,
-                row.text(figure),
-                text);
+        return row.text("system") + ", " + row.text("value_bytes") + " bytes, " + row.text("read_percent")
+                + " % reads, " + row.text("clients") + " clients: " + operation + " " + figure + " is "
+                + row.text(figure) + ", not " + text;
     }
 }

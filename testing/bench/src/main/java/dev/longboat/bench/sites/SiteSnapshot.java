@@ -142,10 +142,7 @@ public record SiteSnapshot(Map<Long, Set<Put>> views, Set<List<Put>> conflicts, 
         Stream<String> seen = views.entrySet().stream()
                 .flatMap(view -> view.getValue().stream()
                         .map(put -> put + (view.getKey() == NEWEST ? " as the newest" : " up to " + view.getKey())));
-        return Stream.concat(
-                seen,
-                Stream.concat(
-                        conflicts.stream().map(rivals -> "the conflict " + rivals),
-                        kept.stream().map(put -> put + " in its past")));
+        Stream<String> rivalries = conflicts.stream().map(rivals -> "the conflict " + rivals);
+        return Stream.concat(seen, Stream.concat(rivalries, kept.stream().map(put -> put + " in its past")));
     }
 }

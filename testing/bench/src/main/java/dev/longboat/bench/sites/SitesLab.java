@@ -1,6 +1,7 @@
 package dev.longboat.bench.sites;
 
 import dev.longboat.bench.checking.Findings;
+import dev.longboat.bench.checking.Lab;
 import dev.longboat.bench.checking.Trial;
 import dev.longboat.bench.sites.SiteNemesis.Faults;
 import dev.longboat.rig.Isolation;
@@ -16,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 
@@ -28,7 +28,7 @@ import java.util.concurrent.ExecutionException;
 /// keys that all sites write. Broker kills, site kills and cut links overlap. After every 44 faults
 /// the links are healed. Within ten seconds all sites must then show the same keys, versions and
 /// conflicts, with every acknowledged put and delete.
-public final class SitesLab {
+public final class SitesLab extends Lab {
     private static final Duration EQUAL_MAX = Duration.ofSeconds(10);
     /// Sites that are late get this long, so that the report tells slow from wrong.
     private static final Duration PATIENCE = Duration.ofSeconds(40);
@@ -38,19 +38,16 @@ public final class SitesLab {
     private static final int ROUNDS_PER_HEALING = 44;
     private static final int WRITES_PER_SECOND = 100;
 
-    private final Trial trial;
-    private final Findings findings;
     private final Faults faults;
 
     /// @param counts how often each kind of fault strikes; empty for the usual mixture
     public SitesLab(Trial trial, Map<String, Integer> counts) {
+        super(trial);
         if (!Set.of("broker", "site", "cut").containsAll(counts.keySet())
                 || counts.values().stream().anyMatch(count -> count < 0)) {
             throw new IllegalArgumentException("--faults takes broker=N, site=N and cut=N, with no N below 0");
         }
         int rounds = trial.rounds;
-        this.trial = trial;
-        this.findings = trial.findings;
         this.faults = counts.isEmpty()
                 ? new Faults(rounds - rounds / 7 - rounds / 10, rounds / 7, rounds / 10)
                 : new Faults(
@@ -71,21 +68,20 @@ public final class SitesLab {
             try (SiteNemesis nemesis = new SiteNemesis(network, scratch.directory())) {
                 endure(nemesis);
             } catch (IOException | ExecutionException | StatusRuntimeException e) {
-                findings.tally().failed("the sites do not serve", e);
+                tally.failed("the sites do not serve", e);
             }
             trial.keepIfWanted(scratch::keep, scratch.directory());
         }
     }
 
     private void endure(SiteNemesis nemesis) throws IOException, InterruptedException, ExecutionException {
-        Random random = new Random(trial.seed);
         int healings = Math.ceilDiv(faults.total(), ROUNDS_PER_HEALING);
         List<AcknowledgedWrites> logbooks = new ArrayList<>();
         for (int i = 0; i < healings && findings.isClean() && trial.hasTime(); i++) {
             Faults part = faults.part(i, healings);
             AcknowledgedWrites writes = new AcknowledgedWrites("lab/" + i + "/");
             logbooks.add(writes);
-            try (var _ = new SiteLoad(nemesis.sites(), WRITES_PER_SECOND, random, writes, findings.tally())) {
+            try (var _ = new SiteLoad(nemesis.sites(), WRITES_PER_SECOND, random, writes, tally)) {
                 nemesis.rage(part, random);
             }
             count(part);
@@ -96,7 +92,7 @@ public final class SitesLab {
         findings.count("kills of the broker that met no site", nemesis.idleKills());
         if (findings.isClean()) {
             // Later faults must not have harmed what was right before.
-            logbooks.forEach(writes -> writes.check(writes.snapshots(nemesis.sites()), findings.tally()));
+            logbooks.forEach(writes -> writes.check(writes.snapshots(nemesis.sites()), tally));
         }
     }
 
@@ -125,11 +121,10 @@ public final class SitesLab {
             Map<String, SiteSnapshot> snapshots = writes.snapshots(sites);
             Duration took = Duration.ofNanos(System.nanoTime() - healed);
             if (Set.copyOf(snapshots.values()).size() == 1 || took.compareTo(PATIENCE) >= 0) {
-                writes.check(snapshots, findings.tally());
-                findings.tally()
-                        .compared(
-                                took.compareTo(EQUAL_MAX) <= 0,
-                                () -> "the sites were not equal for " + Findings.seconds(took) + " after a healing");
+                writes.check(snapshots, tally);
+                tally.compared(
+                        took.compareTo(EQUAL_MAX) <= 0,
+                        () -> "the sites were not equal for " + Findings.seconds(took) + " after a healing");
                 findings.count(
                         "conflicts",
                         snapshots.values().iterator().next().conflicts().size());

@@ -98,16 +98,6 @@ final class BareDisk implements BlockingConnection {
         buffers.add(buffer);
     }
 
-    private void write(Value value) throws IOException {
-        transfer(buffer -> {
-            buffer.put(value.bytes()).clear();
-            file.writeFully(buffer, next.getAndIncrement() % slots * slotBytes);
-            if (way.mode == WriteMode.BUFFERED) {
-                file.sync(SyncKind.DATA);
-            }
-        });
-    }
-
     @Override
     public Optional<Value> get(String key) throws IOException {
         long written = way.isWritten ? slots : Math.clamp(next.get(), 1, slots);
@@ -117,7 +107,14 @@ final class BareDisk implements BlockingConnection {
 
     @Override
     public boolean apply(Change change) throws IOException {
-        write(change.value().orElseThrow());
+        Value value = change.value().orElseThrow();
+        transfer(buffer -> {
+            buffer.put(value.bytes()).clear();
+            file.writeFully(buffer, next.getAndIncrement() % slots * slotBytes);
+            if (way.mode == WriteMode.BUFFERED) {
+                file.sync(SyncKind.DATA);
+            }
+        });
         return true;
     }
 

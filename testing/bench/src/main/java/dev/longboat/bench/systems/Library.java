@@ -23,12 +23,11 @@ public final class Library implements Target {
     }
 
     private final long startedNanos = System.nanoTime();
-    private final Path directory;
     private final Duration startup;
     private Optional<Connection> store;
 
     public Library(Path directory, Opener opener) throws IOException {
-        this.directory = Files.createDirectories(directory);
+        Files.createDirectories(directory);
         try {
             this.store = Optional.of(opener.open(directory));
         } catch (Exception e) {
@@ -40,11 +39,6 @@ public final class Library implements Target {
     @Override
     public long pid() {
         return ProcessHandle.current().pid();
-    }
-
-    @Override
-    public Path directory() {
-        return directory;
     }
 
     @Override

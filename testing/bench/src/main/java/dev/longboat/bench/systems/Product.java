@@ -43,12 +43,9 @@ public record Product(
     /// @param inFlight how many operations each client has under way
     /// @param batch    how many pairs a client writes in one transaction
     public record Loading(String door, int clients, int inFlight, int batch) {
-        private static final Loading BY_MANY = new Loading("", 32, 1);
-        private static final Loading NONE = new Loading("", 0, 1);
-
-        Loading(String door, int clients, int inFlight) {
-            this(door, clients, inFlight, 1);
-        }
+        private static final Loading BY_MANY = new Loading("", 32, 1, 1);
+        private static final Loading NONE = new Loading("", 0, 1, 1);
+        private static final Loading BY_SESSIONS = new Loading("session", 4, 1024, 1);
 
         static Loading inBatches(int batch) {
             return new Loading("", 4, 1, batch);
@@ -79,11 +76,9 @@ public record Product(
             server("longboat", ServerSettings.ours()),
             new Product(
                     ETCD_API,
-                    List.of(""),
                     Loading.BY_MANY,
                     () ->
                             "lbserver --etcd-port, otherwise defaults; an answered put is synced; the same clients as etcd's",
-                    Optional::empty,
                     (directory, workload) -> ServerProcess.launchEtcdApi(
                                     ServerSettings.below(Files.createDirectories(directory)))
                             .awaited(firstKey(workload), START_MAX)),
@@ -100,11 +95,9 @@ public record Product(
                             EtcdCluster.foundEtcd(unused(directory), usual -> usual.arguments(ETCD_PATIENCE))),
             new Product(
                     "echo",
-                    List.of(""),
                     Loading.NONE,
                     () -> "keyvalue.KeyValue by grpc-java, which answers as many bytes as are asked for and stores"
                             + " nothing; bare stubs, one connection for each client",
-                    Optional::empty,
                     EchoServer::start),
             disk(BareDisk.Way.DISK),
             disk(BareDisk.Way.DISK_GROWING),
@@ -115,6 +108,11 @@ public record Product(
                     () -> "dev.longboat.engine.Store with defaults, every put synced",
                     directory -> new StoreConnection(Store.open(directory, StoreOptions.defaults()))),
             library("rocksdb", RocksDb::settings, RocksDb::new));
+
+    /// Makes a product that has one door and runs everywhere.
+    private Product(String name, Loading loading, Supplier<String> settings, Starter starter) {
+        this(name, List.of(""), loading, settings, Optional::empty, starter);
+    }
 
     /// Returns the product with this name.
     ///
@@ -132,7 +130,7 @@ public record Product(
         return new Product(
                 name,
                 List.of("", "session", "basic", "unary", Clients.SHARED),
-                new Loading("session", 4, 1024),
+                Loading.BY_SESSIONS,
                 () -> "lbserver with defaults; an answered write is synced; our client, one connection for each"
                         + " client, whose small calls use a session. unary: a gRPC call for each. shared: all"
                         + " threads on one client. session: a pipelined stream. basic: keyvalue.KeyValue by bare stubs",
@@ -147,7 +145,7 @@ public record Product(
         return new Product(
                 name,
                 List.of("", "session", "unary", Clients.SHARED),
-                new Loading("session", 4, 1024),
+                Loading.BY_SESSIONS,
                 () -> "three nodes of lbserver with defaults; an answered write is synced by a majority, reads are"
                         + " linearizable; our client, one connection to the leader for each client, whose small"
                         + " calls use a session. unary: a gRPC call for each. shared: all threads on one client."
@@ -190,21 +188,13 @@ public record Product(
     private static Product disk(BareDisk.Way way) {
         return new Product(
                 way.toString(),
-                List.of(""),
                 Loading.NONE,
                 way::settings,
-                Optional::empty,
                 (directory, workload) -> new Library(directory, within -> new BareDisk(within, workload, way)));
     }
 
     private static Product library(String name, Supplier<String> settings, Library.Opener opener) {
-        return new Product(
-                name,
-                List.of(""),
-                Loading.BY_MANY,
-                settings,
-                Optional::empty,
-                (directory, _) -> new Library(directory, opener));
+        return new Product(name, Loading.BY_MANY, settings, (directory, _) -> new Library(directory, opener));
     }
 
     private static Key firstKey(Workload workload) {

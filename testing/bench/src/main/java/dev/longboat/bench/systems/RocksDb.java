@@ -15,8 +15,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteOptions;
 
-/// The library RocksDB. Safe for concurrent use.
-final class RocksDb implements BlockingConnection {
+/// The library RocksDB with its defaults, Bloom filters and a block cache. Safe for concurrent use.
+public class RocksDb implements BlockingConnection {
     private static final long CACHE_BYTES = 384L << 20;
     private static final int BLOOM_BITS = 10;
 
@@ -26,15 +26,14 @@ final class RocksDb implements BlockingConnection {
 
     private final LRUCache cache = new LRUCache(CACHE_BYTES);
     private final BloomFilter filter = new BloomFilter(BLOOM_BITS);
-    private final WriteOptions synced = new WriteOptions().setSync(true);
-    private final Options options;
-    private final RocksDB db;
+    protected final WriteOptions synced = new WriteOptions().setSync(true);
+    private final Options options = new Options()
+            .setCreateIfMissing(true)
+            .setTableFormatConfig(
+                    new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
+    protected final RocksDB db;
 
-    RocksDb(Path directory) throws RocksDBException {
-        options = new Options()
-                .setCreateIfMissing(true)
-                .setTableFormatConfig(
-                        new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter));
+    protected RocksDb(Path directory) throws RocksDBException {
         db = RocksDB.open(options, directory.toString());
     }
 

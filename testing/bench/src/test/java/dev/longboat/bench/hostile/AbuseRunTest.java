@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.bench.checking.Tally;
 import dev.longboat.bench.hostile.actor.TargetServer;
 import dev.longboat.bench.hostile.honest.Complaints;
-import dev.longboat.bench.hostile.honest.ServiceLevel;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;
@@ -24,8 +23,7 @@ final class AbuseRunTest {
         AbuseScenario scenario =
                 AbuseScenario.draw(1, 1, AbuseKind.ALL, List.of("1g")).getFirst();
         AbuseRun.Crowd nobody = new AbuseRun.Crowd(0, 0, Duration.ZERO, 1);
-        AbuseRun abuseRun =
-                new AbuseRun(scenario, nobody, ServiceLevel.Terms.USUAL, new Complaints("test", new Tally()));
+        AbuseRun abuseRun = new AbuseRun(scenario, nobody, new Complaints("test", new Tally()));
         try (TargetServer server = ended(directory)) {
             assertThat(abuseRun.besiege(server)).startsWith("beside honest clients");
         }

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /// Tests that actors act at the same time, and that an actor which is refused does not disturb the
@@ -28,8 +29,9 @@ final class ActorGroupTest {
             failing.incrementAndGet();
             throw new IOException("refused");
         });
-        ActorGroup group = new ActorGroup(List.of(one, other), () -> sober.get() > 10 && failing.get() > 2);
-        assertThat(group.act(Duration.ofMinutes(1))).isTrue();
+        BooleanSupplier over = () -> sober.get() > 10 && failing.get() > 2;
+        assertThat(ActorGroup.act(List.of(one, other), Duration.ofMinutes(1), over))
+                .isTrue();
         assertThat(sober).hasValueGreaterThan(10);
         assertThat(failing).hasValueGreaterThan(2);
     }
@@ -45,7 +47,7 @@ final class ActorGroupTest {
         List<Actor> actors =
                 new ArrayList<>(Collections.nCopies(Runtime.getRuntime().availableProcessors(), actor(busy)));
         actors.add(new Honest(honest));
-        assertThat(new ActorGroup(actors, () -> honest.get() > 0).act(Duration.ofMinutes(1)))
+        assertThat(ActorGroup.act(actors, Duration.ofMinutes(1), () -> honest.get() > 0))
                 .isTrue();
     }
 

@@ -3,7 +3,6 @@ package dev.longboat.bench.hostile.actor;
 import dev.longboat.api.Commit;
 import dev.longboat.api.Key;
 import dev.longboat.api.Operation;
-import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.Value;
 import dev.longboat.client.LongboatClient;
@@ -16,59 +15,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /// What a store holds before its actors come, because an attack needs it. Immutable.
 public enum InitialData {
-    NOTHING {
-        @Override
-        public void lay(LongboatClient client) {}
-    },
+    NOTHING,
     /// Eight values of 1 MiB, and one of 60,000 bytes.
-    LARGE_VALUES {
-        @Override
-        public void lay(LongboatClient client) {
-            for (int i = 0; i < 8; i++) {
-                client.put(Key.of(PREFIX + "large/" + i), Value.of(new byte[1 << 20]));
-            }
-            client.put(Key.of(PREFIX + "60kB"), Value.of(new byte[60_000]));
-        }
-    },
+    LARGE_VALUES,
     /// One value that is as large as a small heap.
-    FILM {
-        @Override
-        public void lay(LongboatClient client) throws IOException {
-            long bytes = 320L << 20;
-            var _ = client.putStream(Key.of(PREFIX + "film"), new RandomStream(bytes), bytes, Progress.SILENT);
-        }
-    },
+    FILM,
     /// Many keys with tiny values.
-    KEYS {
-        @Override
-        public void lay(LongboatClient client) {
-            transact(client, THOUSANDS * 1_000, i -> Operation.put(key(i), "v"));
-        }
-    },
+    KEYS,
     /// Many keys that were deleted.
-    GRAVES {
-        @Override
-        public void lay(LongboatClient client) {
-            transact(client, 100_000, i -> Operation.put(key(i), "v"));
-            transact(client, 100_000, i -> Operation.delete(key(i)));
-        }
-    },
+    GRAVES,
     /// One key with many versions.
-    VERSIONS {
-        @Override
-        public void lay(LongboatClient client) {
-            try (Session session = client.session()) {
-                List<CompletableFuture<OperationResult.Put>> answers = new ArrayList<>();
-                for (int i = 0; i < 6_000; i++) {
-                    answers.add(session.put(Key.of(PREFIX + "versions"), Value.of("v" + i)));
-                }
-                answers.forEach(CompletableFuture::join);
-            }
-        }
-    };
+    VERSIONS;
 
     /// The start of all these keys.
     public static final String PREFIX = "stock/";
@@ -77,7 +38,34 @@ public enum InitialData {
     private static final int OPERATIONS_MAX = 128;
 
     /// Writes these keys to a server that no other client uses yet.
-    public abstract void lay(LongboatClient client) throws IOException;
+    public void lay(LongboatClient client) throws IOException {
+        switch (this) {
+            case NOTHING -> {}
+            case LARGE_VALUES -> {
+                for (int i = 0; i < 8; i++) {
+                    client.put(Key.of(PREFIX + "large/" + i), Value.of(new byte[1 << 20]));
+                }
+                client.put(Key.of(PREFIX + "60kB"), Value.of(new byte[60_000]));
+            }
+            case FILM -> {
+                long bytes = 320L << 20;
+                var _ = client.putStream(Key.of(PREFIX + "film"), new RandomStream(bytes), bytes, Progress.SILENT);
+            }
+            case KEYS -> transact(client, THOUSANDS * 1_000, i -> Operation.put(key(i), "v"));
+            case GRAVES -> {
+                transact(client, 100_000, i -> Operation.put(key(i), "v"));
+                transact(client, 100_000, i -> Operation.delete(key(i)));
+            }
+            case VERSIONS -> {
+                try (Session session = client.session()) {
+                    IntStream.range(0, 6_000)
+                            .mapToObj(i -> session.put(Key.of(PREFIX + "versions"), Value.of("v" + i)))
+                            .toList()
+                            .forEach(CompletableFuture::join);
+                }
+            }
+        }
+    }
 
     /// Returns a prefix that exactly one thousand of the [#KEYS] have.
     static String thousand(int number) {
@@ -92,10 +80,9 @@ public enum InitialData {
         try (Session session = client.session(new SessionOptions(32, 1 << 20))) {
             List<CompletableFuture<Commit>> answers = new ArrayList<>();
             for (int i = 0; i < count; i += OPERATIONS_MAX) {
-                Operation[] some = new Operation[Math.min(OPERATIONS_MAX, count - i)];
-                for (int j = 0; j < some.length; j++) {
-                    some[j] = operations.apply(i + j);
-                }
+                Operation[] some = IntStream.range(i, Math.min(count, i + OPERATIONS_MAX))
+                        .mapToObj(operations)
+                        .toArray(Operation[]::new);
                 answers.add(session.commit(Transaction.of(some)));
             }
             answers.forEach(CompletableFuture::join);

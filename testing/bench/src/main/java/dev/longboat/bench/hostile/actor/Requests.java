@@ -11,7 +11,6 @@ import dev.longboat.proto.v1.SetRequest;
 import dev.longboat.proto.v1.SetStreamHead;
 import dev.longboat.proto.v1.SetStreamRequest;
 import dev.longboat.proto.v1.Transaction;
-import dev.longboat.proto.v1.WatchRequest;
 
 /// Builds the messages that hostile clients send. They are made directly for the wire, because the
 /// official client would not send most of them. Immutable; holds no state.
@@ -22,10 +21,6 @@ public final class Requests {
 
     public static ByteString bytes(String text) {
         return ByteString.copyFromUtf8(text);
-    }
-
-    public static RangeRequest range(String prefix) {
-        return RangeRequest.newBuilder().setPrefix(bytes(prefix)).build();
     }
 
     public static RangeRequest count() {
@@ -47,16 +42,6 @@ public final class Requests {
         return SessionRequest.newBuilder().setId(id).setGet(get(key)).build();
     }
 
-    /// Returns a request to watch a prefix.
-    ///
-    /// @param fromRevision the revision from which changes are told; 0 for new changes only
-    public static WatchRequest watch(String prefix, long fromRevision) {
-        return WatchRequest.newBuilder()
-                .setPrefix(bytes(prefix))
-                .setFromRevision(fromRevision)
-                .build();
-    }
-
     public static SetStreamRequest head(String key) {
         return SetStreamRequest.newBuilder()
                 .setHead(SetStreamHead.newBuilder().setKey(bytes(key)))
@@ -70,37 +55,31 @@ public final class Requests {
     }
 
     public static Transaction counting() {
-        return counting(count());
+        return doing(Operation.newBuilder().setRange(count()));
     }
 
     /// Returns a transaction that counts a thousand keys of [InitialData#KEYS], other ones for each
     /// turn.
     public static Transaction countingThousand(int turn) {
-        String prefix = InitialData.thousand(turn);
-        return counting(count().toBuilder().setPrefix(bytes(prefix)).build());
+        ByteString prefix = bytes(InitialData.thousand(turn));
+        return doing(Operation.newBuilder().setRange(count().toBuilder().setPrefix(prefix)));
     }
 
-    private static Transaction counting(RangeRequest count) {
-        return Transaction.newBuilder()
-                .addThen(Operation.newBuilder().setRange(count))
-                .build();
+    private static Transaction doing(Operation.Builder operation) {
+        return Transaction.newBuilder().addThen(operation).build();
     }
 
     /// Returns a transaction that reads the first pair of a queue.
     public static Transaction first() {
         RangeRequest first =
                 RangeRequest.newBuilder().setPrefix(STOCK).setLimit(1).build();
-        return Transaction.newBuilder()
-                .addThen(Operation.newBuilder().setRange(first))
-                .build();
+        return doing(Operation.newBuilder().setRange(first));
     }
 
     public static Transaction deletingAll() {
         DeleteRangeRequest all =
                 DeleteRangeRequest.newBuilder().setPrefix(STOCK).build();
-        return Transaction.newBuilder()
-                .addThen(Operation.newBuilder().setDeleteRange(all))
-                .build();
+        return doing(Operation.newBuilder().setDeleteRange(all));
     }
 
     /// Returns a transaction that compares a long value with a short one.

@@ -3,9 +3,15 @@ package dev.longboat.bench.hostile.actor;
 import dev.longboat.rig.Ports;
 import dev.longboat.rig.ServerProcess;
 import dev.longboat.rig.ServerSettings;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +24,10 @@ public record TargetServer(ServerProcess process, int textPort, int httpPort, Se
         implements Closeable {
     /// How long a server may take to end after its connections have ended.
     private static final Duration LAST_BREATH = Duration.ofSeconds(1);
+
+    private static final int ANSWER_BYTES_MAX = 256 << 20;
+    private static final EventLoopGroup HONEST_LOOP =
+            new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("honest", true), NioIoHandler.newFactory());
 
     /// Starts a server and waits until it answers.
     ///
@@ -42,6 +52,24 @@ public record TargetServer(ServerProcess process, int textPort, int httpPort, Se
         return process.endpoint();
     }
 
+    /// Opens a plain gRPC connection, without the limits and precautions of the official client.
+    public ManagedChannel openChannel() {
+        return channelBuilder().build();
+    }
+
+    /// Opens the connection of an honest client. It must not wait for the threads of this process
+    /// that hostile clients keep busy, because the server would be blamed for that.
+    public ManagedChannel openHonestChannel() {
+        return channelBuilder()
+                .eventLoopGroup(HONEST_LOOP)
+                .channelType(NioSocketChannel.class)
+                .build();
+    }
+
+    private NettyChannelBuilder channelBuilder() {
+        return NettyChannelBuilder.forTarget(endpoint()).usePlaintext().maxInboundMessageSize(ANSWER_BYTES_MAX);
+    }
+
     /// Returns whether the server has ended, or ends within a second. That would explain why a call
     /// has failed.
     public boolean hasEnded() {
@@ -55,8 +83,7 @@ public record TargetServer(ServerProcess process, int textPort, int httpPort, Se
 
     /// Returns the line of the log that says why the server ended.
     public String lastWords() throws IOException {
-        List<String> lines = Files.readString(settings.log(), StandardCharsets.UTF_8)
-                .lines()
+        List<String> lines = Files.readAllLines(settings.log()).stream()
                 .filter(line -> !line.isBlank() && !line.startsWith("\t"))
                 .toList();
         return lines.stream()

@@ -3,12 +3,9 @@ package dev.longboat.bench.hostile.honest;
 import dev.longboat.api.Key;
 import dev.longboat.api.Value;
 import dev.longboat.bench.hostile.actor.BegunCall;
-import dev.longboat.bench.hostile.actor.OpenChannel;
 import dev.longboat.bench.hostile.actor.Opening;
-import dev.longboat.bench.hostile.actor.Requests;
 import dev.longboat.bench.hostile.actor.TargetServer;
 import dev.longboat.client.LongboatClient;
-import dev.longboat.proto.v1.LongboatGrpc;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
 
@@ -26,7 +23,7 @@ final class CancellingReader implements HonestActor {
     CancellingReader(TargetServer server, Complaints complaints) {
         this.server = server;
         this.complaints = complaints;
-        this.channel = OpenChannel.honest(server);
+        this.channel = server.openHonestChannel();
         try (LongboatClient client = LongboatClient.connect(server.endpoint())) {
             var _ = client.put(Key.of(KEY), Value.wrap(new byte[4 << 20]));
         }
@@ -36,10 +33,7 @@ final class CancellingReader implements HonestActor {
     public void act() throws IOException, InterruptedException {
         double before = counted();
         for (int i = 0; i < CALLS; i++) {
-            BegunCall call = BegunCall.begin(
-                    channel,
-                    Opening.unread(LongboatGrpc.getGetStreamMethod(), Requests.get(KEY))
-                            .taking(1));
+            BegunCall call = BegunCall.begin(channel, Opening.value(KEY).taking(1));
             call.awaitAnswer();
             call.cancel();
         }

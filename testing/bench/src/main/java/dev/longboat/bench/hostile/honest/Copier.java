@@ -6,8 +6,10 @@ import dev.longboat.bench.hostile.actor.TargetServer;
 import dev.longboat.client.LongboatClient;
 import dev.longboat.client.Session;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /// Copies keys from one session to another of the same client, each as soon as it is read. Confined
@@ -17,6 +19,7 @@ final class Copier implements HonestActor {
     private static final int BYTES = 3_000;
     private static final int PATIENCE_SECONDS = 9;
     private static final int PAUSE_MILLIS = 1_000;
+    private static final String PROMISE = "two sessions of one client do not hold each other up";
 
     private final TargetServer server;
     private final Complaints complaints;
@@ -27,10 +30,7 @@ final class Copier implements HonestActor {
         this.complaints = complaints;
         this.client = LongboatClient.connect(server.endpoint());
         try (Session session = client.session()) {
-            CompletableFuture.allOf(IntStream.range(0, KEYS)
-                            .mapToObj(i -> session.put(Key.of("copied/from/" + i), Value.wrap(new byte[BYTES])))
-                            .toArray(CompletableFuture<?>[]::new))
-                    .join();
+            forAllKeys(i -> session.put(Key.of("copied/from/" + i), Value.wrap(new byte[BYTES])));
         }
     }
 
@@ -49,23 +49,23 @@ final class Copier implements HonestActor {
             to.close();
         } catch (TimeoutException _) {
             complaints.expectInTime(
-                    server.hasEnded(),
-                    "two sessions of one client do not hold each other up",
-                    () -> KEYS + " keys were not copied within " + PATIENCE_SECONDS + " s");
-        } catch (java.util.concurrent.ExecutionException e) {
-            complaints.expectInTime(
-                    server.hasEnded(), "two sessions of one client do not hold each other up", () -> e.toString());
+                    server.hasEnded(), PROMISE, () -> KEYS + " keys were not copied within " + PATIENCE_SECONDS + " s");
+        } catch (ExecutionException e) {
+            complaints.expectInTime(server.hasEnded(), PROMISE, e::toString);
         }
         Thread.sleep(PAUSE_MILLIS);
     }
 
     private static void copy(Session from, Session to) {
-        CompletableFuture<?>[] all = IntStream.range(0, KEYS)
-                .mapToObj(i -> from.get(Key.of("copied/from/" + i))
-                        .thenCompose(pair -> to.put(
-                                Key.of("copied/to/" + i), pair.orElseThrow().value())))
-                .toArray(CompletableFuture<?>[]::new);
-        CompletableFuture.allOf(all).join();
+        forAllKeys(i -> from.get(Key.of("copied/from/" + i))
+                .thenCompose(pair ->
+                        to.put(Key.of("copied/to/" + i), pair.orElseThrow().value())));
+    }
+
+    /// Begins a call for each key, and then waits for all.
+    private static void forAllKeys(IntFunction<CompletableFuture<?>> call) {
+        CompletableFuture.allOf(IntStream.range(0, KEYS).mapToObj(call).toArray(CompletableFuture<?>[]::new))
+                .join();
     }
 
     @Override

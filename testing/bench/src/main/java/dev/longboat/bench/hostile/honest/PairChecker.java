@@ -21,7 +21,6 @@ import dev.longboat.rig.Change;
 import dev.longboat.rig.LongboatConnection;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
@@ -157,11 +156,9 @@ public final class PairChecker implements HonestActor {
     }
 
     private List<KeyValue> pairs(RangeQuery query) {
-        List<KeyValue> pairs = new ArrayList<>();
         try (RangeCursor cursor = client.range(query)) {
-            cursor.forEachRemaining(pairs::add);
+            return cursor.stream().toList();
         }
-        return pairs;
     }
 
     /// Counts the keys alone, within a transaction, and by a range without their values.
@@ -170,8 +167,8 @@ public final class PairChecker implements HonestActor {
         RangeQuery query = RangeQuery.prefix(workload.prefix()).withoutValues();
         read("a count", () -> client.count(query)).ifPresent(count -> counted(count, there));
         read("a transaction", () -> client.commit(Transaction.of(new Operation.Count(query.selector()))))
-                .ifPresent(result ->
-                        counted(((OperationResult.Count) result.results().getFirst()).keys(), there));
+                .map(commit -> (OperationResult.Count) commit.results().getFirst())
+                .ifPresent(count -> counted(count.keys(), there));
         read("a range", () -> pairs(query)).ifPresent(pairs -> {
             counted(pairs.size(), there);
             complaints.expect(
@@ -297,10 +294,6 @@ public final class PairChecker implements HonestActor {
             answer = LongboatConnection.failed(e);
             failed(started, "a write", e);
         }
-        enter(number, changes, answer);
-    }
-
-    private void enter(long number, List<Change> changes, Answer answer) {
         switch (answer) {
             case Answer.Done done -> {
                 ledger.acknowledge(number, changes);

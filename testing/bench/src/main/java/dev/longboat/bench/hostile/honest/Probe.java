@@ -2,7 +2,6 @@ package dev.longboat.bench.hostile.honest;
 
 import dev.longboat.api.Key;
 import dev.longboat.api.Value;
-import dev.longboat.bench.hostile.actor.OpenChannel;
 import dev.longboat.bench.hostile.actor.TargetServer;
 import dev.longboat.client.ClientOptions;
 import dev.longboat.client.LongboatClient;
@@ -63,7 +62,7 @@ public record Probe(int pauseMillis, Runnable call, Runnable closing) implements
 
     /// Reads a list of 18 MB through the basic interface, which sends it in one message.
     static Probe longList(TargetServer server, Complaints complaints) {
-        ManagedChannel channel = OpenChannel.honest(server);
+        ManagedChannel channel = server.openHonestChannel();
         KeyValueGrpc.KeyValueBlockingStub stub = KeyValueGrpc.newBlockingStub(channel);
         try (LongboatClient client = LongboatClient.connect(server.endpoint())) {
             IntStream.range(0, LIST_VALUES).forEach(i -> put(client, LIST_PREFIX + i, LIST_VALUE_BYTES));

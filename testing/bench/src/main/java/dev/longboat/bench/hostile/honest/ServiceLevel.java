@@ -13,38 +13,36 @@ import java.util.Locale;
 /// @param calls     how many calls were made
 /// @param refusal   the message of one of the refusals; empty when there was none
 public record ServiceLevel(double perSecond, double p99Millis, long refusals, long calls, String refusal) {
-    /// How much hostile clients may affect the service. Immutable.
-    ///
-    /// @param throughputMin the least share of the throughput that is measured beside honest
-    ///     clients
-    /// @param p99FactorMax  by what factor the 99th percentile may grow
-    /// @param p99FreeMillis a 99th percentile that is always allowed, because a busy machine alone
-    ///     can cause it
-    /// @param refusalsMax   the largest share of calls that may be refused
-    public record Terms(double throughputMin, double p99FactorMax, double p99FreeMillis, double refusalsMax) {
-        /// At least a quarter of the throughput, at most ten times the 99th percentile, and at most
-        /// one refusal in a hundred calls.
-        public static final Terms USUAL = new Terms(0.25, 10, 250, 0.01);
-    }
+    /// The least share of the throughput that is measured beside honest clients.
+    private static final double THROUGHPUT_MIN = 0.25;
 
-    public boolean hasFewRefusals(Terms terms) {
-        return refusals <= terms.refusalsMax() * calls;
+    /// By what factor hostile clients may make the 99th percentile grow.
+    private static final double P99_FACTOR_MAX = 10;
+
+    /// A 99th percentile that is always allowed, because a busy machine alone can cause it.
+    private static final double P99_FREE_MILLIS = 250;
+
+    /// The largest share of calls that may be refused.
+    private static final double REFUSALS_MAX = 0.01;
+
+    public boolean hasFewRefusals() {
+        return refusals <= REFUSALS_MAX * calls;
     }
 
     /// Describes what was too slow.
     ///
     /// @param beside the service when there were as many honest clients in place of the hostile
     ///     ones
-    public List<String> delays(ServiceLevel beside, Terms terms) {
+    public List<String> delays(ServiceLevel beside) {
         List<String> delays = new ArrayList<>();
-        if (perSecond < terms.throughputMin() * beside.perSecond()) {
+        if (perSecond < THROUGHPUT_MIN * beside.perSecond()) {
             delays.add(String.format(
                     Locale.ROOT,
                     "honest clients are answered %,.0f calls a second, and %,.0f beside honest ones",
                     perSecond,
                     beside.perSecond()));
         }
-        if (p99Millis > Math.max(terms.p99FreeMillis(), terms.p99FactorMax() * beside.p99Millis())) {
+        if (p99Millis > Math.max(P99_FREE_MILLIS, P99_FACTOR_MAX * beside.p99Millis())) {
             delays.add(String.format(
                     Locale.ROOT,
                     "the p99 of honest clients is %,.0f ms, and %,.0f ms beside honest ones",

@@ -24,15 +24,14 @@ final class ServiceLevelTest {
         assertThat(delays(new ServiceLevel(1_000, 401, 0, 5_000, "")))
                 .containsExactly("the p99 of honest clients is 401 ms, and 40 ms beside honest ones");
         ServiceLevel quick = new ServiceLevel(1_000, 2, 0, 5_000, "");
-        assertThat(new ServiceLevel(1_000, 250, 0, 5_000, "").delays(quick, ServiceLevel.Terms.USUAL))
-                .isEmpty();
+        assertThat(new ServiceLevel(1_000, 250, 0, 5_000, "").delays(quick)).isEmpty();
     }
 
     @Test
     void oneCallInAHundred_mayBeRefused() {
-        assertThat(new ServiceLevel(1_000, 40, 50, 5_000, "a set: OVERLOADED").hasFewRefusals(ServiceLevel.Terms.USUAL))
+        assertThat(new ServiceLevel(1_000, 40, 50, 5_000, "a set: OVERLOADED").hasFewRefusals())
                 .isTrue();
-        assertThat(new ServiceLevel(1_000, 40, 51, 5_000, "a set: OVERLOADED").hasFewRefusals(ServiceLevel.Terms.USUAL))
+        assertThat(new ServiceLevel(1_000, 40, 51, 5_000, "a set: OVERLOADED").hasFewRefusals())
                 .isFalse();
     }
 
@@ -53,6 +52,6 @@ final class ServiceLevelTest {
     }
 
     private static List<String> delays(ServiceLevel service) {
-        return service.delays(BESIDE_HONEST, ServiceLevel.Terms.USUAL);
+        return service.delays(BESIDE_HONEST);
     }
 }
