@@ -181,16 +181,12 @@ public final class Access implements Authenticator, AutoCloseable {
 
     /// Notes in the audit trail that somebody has changed settings, if there are users.
     public void noteSettings(Principal by, String detail) {
-        if (isOn()) {
-            trail.note(by, "settings", detail);
-        }
+        noteIfOn(by, "settings", detail);
     }
 
     /// Notes in the audit trail that the members or the leader were changed, if there are users.
     public void noteClusterChange(Principal by, String detail) {
-        if (isOn()) {
-            trail.note(by, "cluster", detail);
-        }
+        noteIfOn(by, "cluster", detail);
     }
 
     /// Notes in the audit trail that somebody writes to the etcd that the server follows.
@@ -200,8 +196,12 @@ public final class Access implements Authenticator, AutoCloseable {
 
     /// Notes in the audit trail that a site is trusted from now on, or no longer.
     public void noteSiteChange(Principal by, String detail) {
+        noteIfOn(by, "site", detail);
+    }
+
+    private void noteIfOn(Principal by, String what, String detail) {
         if (isOn()) {
-            trail.note(by, "site", detail);
+            trail.note(by, what, detail);
         }
     }
 
@@ -263,11 +263,7 @@ public final class Access implements Authenticator, AutoCloseable {
             Optional<List<String>> roles,
             Predicate<Optional<User>> expected) {
         boolean isOwn = roles.isEmpty() && by.is(name);
-        if (isOwn) {
-            useOwnChange(by);
-        } else {
-            requireAdmin(by, "change users");
-        }
+        requireOwnOrAdmin(by, isOwn, "change users");
         checkName("user", name);
         quarantine().requireNew(name, password);
         Optional<String> hash = password.map(text -> isOwn ? passwords.hashOwn(name, text) : passwords.hash(text));
@@ -294,11 +290,8 @@ public final class Access implements Authenticator, AutoCloseable {
     /// @return whether there was such a user
     public boolean deleteUser(Principal by, String name) {
         requireAdmin(by, "change users");
-        return noted(
-                by,
-                "user",
-                "deleted " + name,
-                change(by, people -> PeopleChange.deleteUser(people, name, clock.wallMillis())));
+        Committed<Boolean> deleted = change(by, people -> PeopleChange.deleteUser(people, name, clock.wallMillis()));
+        return noted(by, "user", "deleted " + name, deleted);
     }
 
     /// Deletes the user with which a start that then failed has closed the store, and so opens it
@@ -318,23 +311,15 @@ public final class Access implements Authenticator, AutoCloseable {
     ///
     /// @return whether there is such a user
     public boolean revokeCertificates(Principal by, String user) {
-        if (by.is(user)) {
-            useOwnChange(by);
-        } else {
-            requireAdmin(by, "change users");
-        }
-        return noted(
-                by,
-                "user",
-                "ended the certificates of " + user,
-                change(by, people -> PeopleChange.revokeCertificates(people, user, clock.wallMillis())));
+        requireOwnOrAdmin(by, by.is(user), "change users");
+        Committed<Boolean> ended =
+                change(by, people -> PeopleChange.revokeCertificates(people, user, clock.wallMillis()));
+        return noted(by, "user", "ended the certificates of " + user, ended);
     }
 
     /// Returns all users in the order of their names.
     public List<User> users(Principal by) {
-        requireAdmin(by, "see all users");
-        register.catchUp();
-        return register.known().people().users().values().stream()
+        return people(by, "see all users").users().values().stream()
                 .map(StoredUser::shown)
                 .toList();
     }
@@ -386,16 +371,12 @@ public final class Access implements Authenticator, AutoCloseable {
 
     /// Returns all roles in the order of their names, among them `root`.
     public List<Role> roles(Principal by) {
-        requireAdmin(by, "see all roles");
-        register.catchUp();
-        return List.copyOf(register.known().people().roles().values());
+        return List.copyOf(people(by, "see all roles").roles().values());
     }
 
     /// Returns the keys that each role allows to write without reading them, by its name.
     public Map<String, List<KeyRange>> writeOnly(Principal by) {
-        requireAdmin(by, "see all roles");
-        register.catchUp();
-        return register.known().people().storedRoles().values().stream()
+        return people(by, "see all roles").storedRoles().values().stream()
                 .collect(Collectors.toUnmodifiableMap(StoredRole::name, StoredRole::writeOnly));
     }
 
@@ -405,11 +386,7 @@ public final class Access implements Authenticator, AutoCloseable {
     /// @param ttlMillis how long it is good for; 0 for ever
     public CreatedToken createToken(Principal by, Optional<String> user, String note, long ttlMillis) {
         String name = user.orElse(by.name());
-        if (by.is(name)) {
-            useOwnChange(by);
-        } else {
-            requireAdmin(by, "make this token");
-        }
+        requireOwnOrAdmin(by, by.is(name), "make this token");
         register.catchUp();
         requireOn("a token");
         StoredUser owner = tokens.owner(name);
@@ -465,8 +442,11 @@ public final class Access implements Authenticator, AutoCloseable {
         return register.await(happened);
     }
 
-    private void useOwnChange(Principal by) {
-        if (!by.rights().allowOnAll(Right.ADMIN) && !ownChanges.tryUse(by.name())) {
+    /// Counts a change of the caller's own credentials. Any other one needs an administrator.
+    private void requireOwnOrAdmin(Principal by, boolean isOwn, String what) {
+        if (!isOwn) {
+            requireAdmin(by, what);
+        } else if (!by.rights().allowOnAll(Right.ADMIN) && !ownChanges.tryUse(by.name())) {
             throw new ResourceExhaustedException(
                     ResourceExhaustedException.Reason.OVERLOADED,
                     "the user " + by.name()
@@ -490,6 +470,12 @@ public final class Access implements Authenticator, AutoCloseable {
         if (!by.rights().allowOnAll(Right.ADMIN)) {
             throw denied(by, what);
         }
+    }
+
+    /// Returns all users and roles as they are now, to an administrator.
+    People people(Principal by, String what) {
+        requireAdmin(by, what);
+        return register.current();
     }
 
     static void checkGrantable(KeyRange keys) {

@@ -6,6 +6,7 @@ import dev.longboat.disk.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// The users and roles of [Access], changed by etcd's rules: one step at a time, and enforced only
@@ -44,19 +45,15 @@ public final class Accounts {
 
     /// Returns whether users are enforced.
     public Status status(Principal by) {
-        People people = read(by, "see whether users are enforced");
+        People people = access.people(by, "see whether users are enforced");
         return new Status(lastKnown.isOn(people), people.lastChange().count());
     }
 
     /// Makes every caller of every API log in from now on.
     public void enforce(Principal by) {
-        change(by, "settings", "users are enforced", people -> {
-            if (people.isAny() && !people.isSuspended()) {
-                return PeopleChange.NOTHING;
-            }
+        enforceAfter(by, people -> {
             StoredUser root = people.user(ROOT_USER).orElseThrow(() -> new AccountException(Reason.ROOT_NOT_FOUND));
             require(root.roles().contains(Role.ROOT), Reason.ROOT_LACKS_ROLE);
-            return PeopleChange.NOTHING.suspending(false);
         });
     }
 
@@ -64,14 +61,20 @@ public final class Accounts {
     ///
     /// @throws RefusedChangeException when there is no such user
     public void resume(Principal by) {
-        change(by, "settings", "users are enforced", people -> {
-            if (people.isAny() && !people.isSuspended()) {
-                return PeopleChange.NOTHING;
-            }
+        enforceAfter(by, people -> {
             if (people.users().values().stream().noneMatch(StoredUser::canLead)) {
                 throw RefusedChangeException.invalid("no user has the role root and a password, so nobody could"
                         + " log in. Make one: lbclient user add root --roles root");
             }
+        });
+    }
+
+    private void enforceAfter(Principal by, Consumer<People> check) {
+        change(by, "settings", "users are enforced", people -> {
+            if (people.isAny() && !people.isSuspended()) {
+                return PeopleChange.NOTHING;
+            }
+            check.accept(people);
             return PeopleChange.NOTHING.suspending(false);
         });
     }
@@ -171,12 +174,13 @@ public final class Accounts {
     /// Returns the roles of a user, in order. Everybody may see their own.
     public List<String> rolesOf(Principal by, String name) {
         boolean isOwn = by.hasCredentials() && by.name().equals(name);
-        return user(isOwn ? current() : read(by, "see other users"), name).roles();
+        return user(isOwn ? register.current() : access.people(by, "see other users"), name)
+                .roles();
     }
 
     /// Returns the names of all users, in order.
     public List<String> userNames(Principal by) {
-        return List.copyOf(read(by, "see all users").users().keySet());
+        return List.copyOf(access.people(by, "see all users").users().keySet());
     }
 
     /// Makes a role that allows nothing.
@@ -216,7 +220,7 @@ public final class Accounts {
 
     /// Returns what a role allows, in the order of the keys. Everybody may see their own roles.
     public List<Permission> permissionsOf(Principal by, String role) {
-        People people = current();
+        People people = register.current();
         if (people.user(by.name()).filter(user -> user.roles().contains(role)).isEmpty()) {
             access.requireAdmin(by, "see other roles");
         }
@@ -228,17 +232,7 @@ public final class Accounts {
 
     /// Returns the names of all roles that were added, in order.
     public List<String> roleNames(Principal by) {
-        return List.copyOf(read(by, "see all roles").storedRoles().keySet());
-    }
-
-    private People read(Principal by, String what) {
-        access.requireAdmin(by, what);
-        return current();
-    }
-
-    private People current() {
-        register.catchUp();
-        return register.known().people();
+        return List.copyOf(access.people(by, "see all roles").storedRoles().keySet());
     }
 
     /// @param what the kind of the event in the audit trail

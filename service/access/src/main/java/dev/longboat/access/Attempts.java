@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.disk.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /// Slows down whoever tries passwords. After some failures for a user in one [Lane], the next
 /// attempts there must wait, each longer than the one before, but never longer than some seconds.
@@ -27,7 +27,7 @@ final class Attempts {
 
     /// The failures, those with the oldest last attempt first.
     @GuardedBy("this")
-    private final Map<Target, Failures> failing = new LinkedHashMap<>();
+    private final SequencedMap<Target, Failures> failing = new LinkedHashMap<>();
 
     Attempts(Clock clock) {
         this.clock = clock;
@@ -51,10 +51,9 @@ final class Attempts {
             throw UnauthenticatedException.tooEarly(Duration.ofNanos(early).toMillis() + 1);
         }
         int count = -early > MEMORY.toNanos() ? 1 : before.count() + 1;
-        failing.remove(target); // The new entry becomes the last one.
-        failing.put(target, new Failures(count, now + delay(count).toNanos()));
+        failing.putLast(target, new Failures(count, now + delay(count).toNanos()));
         if (failing.size() > REMEMBERED_MAX) {
-            failing.remove(failing.keySet().iterator().next());
+            failing.pollFirstEntry();
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /// The newest events of a kind, in numbered slots of the store. Event number n lies in slot n
 /// modulo [#EVENTS_MAX], where it replaces an older one. An event that is damaged is left out, and
@@ -75,14 +76,9 @@ final class AuditRing {
     /// Learns the numbers of the events that have been stored since the last look.
     private void look(Snapshot snapshot) {
         long since = seen.get();
-        Found.of(
-                        snapshot,
-                        AccessKeys.events(kind),
-                        pair -> pair.version().revision() > since
-                                ? Slot.of(pair).number()
-                                : 0)
-                .all()
-                .forEach(number -> last.accumulateAndGet(number, Math::max));
+        Function<KeyValue, Long> number =
+                pair -> pair.version().revision() > since ? Slot.of(pair).number() : 0;
+        Found.of(snapshot, AccessKeys.events(kind), number).all().forEach(it -> last.accumulateAndGet(it, Math::max));
         seen.accumulateAndGet(snapshot.revision(), Math::max);
     }
 

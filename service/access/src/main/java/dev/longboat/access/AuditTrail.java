@@ -49,17 +49,8 @@ final class AuditTrail {
         this.ofOthers = new AuditRing(store, "other");
         this.ofTokens = new AuditRing(store, "token");
         RateLimiter one = new RateLimiter(clock, 1, PAUSE);
-        this.limits = Map.of(
-                "login",
-                new RateLimiter(clock, LOGINS_AT_ONCE, PAUSE),
-                "login-failed",
-                one,
-                "token-refused",
-                one,
-                "refused",
-                one,
-                "sweep",
-                one);
+        RateLimiter logins = new RateLimiter(clock, LOGINS_AT_ONCE, PAUSE);
+        this.limits = Map.of("login", logins, "login-failed", one, "token-refused", one, "refused", one, "sweep", one);
     }
 
     /// Notes what somebody did who is logged in.

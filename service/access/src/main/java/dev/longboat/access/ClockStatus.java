@@ -5,8 +5,4 @@ import java.time.Duration;
 import java.time.Instant;
 
 /// What a [StoreClock] says at one moment. Immutable.
-public record ClockStatus(Instant now, Duration ahead) {
-    static ClockStatus of(StoreClock clock) {
-        return new ClockStatus(clock.now(), clock.ahead());
-    }
-}
+public record ClockStatus(Instant now, Duration ahead) {}

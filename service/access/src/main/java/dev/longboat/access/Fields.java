@@ -41,16 +41,21 @@ record Fields(Map<String, List<String>> values) {
     Fields with(String name, String value) {
         String line = value.replaceAll("\\R", " ");
         Map<String, List<String>> more = new LinkedHashMap<>(values);
-        more.merge(
-                name,
-                List.of(line),
-                (before, added) ->
-                        Stream.concat(before.stream(), added.stream()).toList());
+        more.put(name, Stream.concat(all(name).stream(), Stream.of(line)).toList());
         return new Fields(more);
     }
 
     Fields with(String name, long value) {
         return with(name, Long.toString(value));
+    }
+
+    /// Returns these fields and one more, with a line for each value.
+    Fields with(String name, Stream<String> lines) {
+        Fields fields = this;
+        for (String line : lines.toList()) {
+            fields = fields.with(name, line);
+        }
+        return fields;
     }
 
     List<String> all(String name) {

@@ -137,14 +137,11 @@ public final class GuardedStore {
     /// [#requireReading] before it passes that on.
     public GuardedStore withWriteOnly() {
         Optional<Rights> wider = principal.rights().withWriteOnly();
-        return wider.isEmpty()
-                ? this
-                : new GuardedStore(
-                        store,
-                        new Principal(principal.name(), wider.get(), principal.isProgram(), principal.since()),
-                        filter,
-                        notes,
-                        note);
+        if (wider.isEmpty()) {
+            return this;
+        }
+        Principal writer = new Principal(principal.name(), wider.get(), principal.isProgram(), principal.since());
+        return new GuardedStore(store, writer, filter, notes, note);
     }
 
     /// Returns the leases as the rights to their keys let the principal use them.
@@ -449,7 +446,7 @@ public final class GuardedStore {
     /// Tells what sites have to do with a key. May block on disk.
     public KeyOrigin origin(Key key) {
         require(Right.READ, key);
-        return KeyOrigin.of(store, key);
+        return new KeyOrigin(SiteStore.shares(store, key), SiteStore.leasedElsewhere(store, key));
     }
 
     /// See [SiteStore#endElsewhere].
@@ -461,7 +458,8 @@ public final class GuardedStore {
     /// See [StoreClock].
     public ClockStatus clock() {
         requireAnyRight();
-        return ClockStatus.of(StoreClock.of(store));
+        StoreClock clock = StoreClock.of(store);
+        return new ClockStatus(clock.now(), clock.ahead());
     }
 
     /// See [StoreClock#correct].
@@ -514,14 +512,12 @@ public final class GuardedStore {
     /// See `StoreCore.leasesAsync`, for which this waits. Leases that the principal may not use are
     /// left out.
     public List<LeaseStatus> leases(long after, int limit) {
-        requireSomewhere(Right.READ);
-        return new LeasePages(store, principal, leaseRights).leases(after, limit);
+        return sharedLeases().usable(after, limit);
     }
 
     /// See `StoreCore.heldKeys`. Keys that the principal may not read are left out.
     public HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
-        requireAnyRight();
-        return new LeasePages(store, principal, leaseRights).heldKeys(lease, after, keysMax);
+        return sharedLeases().heldKeys(lease, after, keysMax);
     }
 
     /// See [Store#revision].

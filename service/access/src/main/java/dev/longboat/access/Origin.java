@@ -24,11 +24,8 @@ public record Origin(String address, String machine) {
         }
         InetAddress host = internet.getAddress();
         byte[] bytes = host.getAddress();
-        return new Origin(
-                host.getHostAddress(),
-                host.isLoopbackAddress()
-                        ? ""
-                        : HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, NETWORK_BYTES)));
+        String network = HexFormat.of().formatHex(bytes, 0, Math.min(bytes.length, NETWORK_BYTES));
+        return new Origin(host.getHostAddress(), host.isLoopbackAddress() ? "" : network);
     }
 
     /// Whether the caller is on the machine of the server.

@@ -139,11 +139,8 @@ record PeopleChange(
 
     /// Makes `root` an administrator with this hash of a password, or with none.
     static PeopleChange resetRoot(Optional<String> password) {
-        return new PeopleChange(
-                List.of(put(new StoredUser(UserQuarantine.ROOT, password, List.of(Role.ROOT), 0))),
-                true,
-                Optional.empty(),
-                Optional.of(UserQuarantine.ROOT));
+        StoredUser root = new StoredUser(UserQuarantine.ROOT, password, List.of(Role.ROOT), 0);
+        return new PeopleChange(List.of(put(root)), true, Optional.empty(), Optional.of(root.name()));
     }
 
     /// Ends a [UserQuarantine].

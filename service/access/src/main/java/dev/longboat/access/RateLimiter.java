@@ -4,7 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.disk.Clock;
 import java.time.Duration;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 
 /// Lets everybody do something a few times at once, and after that once in each pause. Safe for
 /// concurrent use.
@@ -17,7 +17,7 @@ final class RateLimiter {
 
     /// Until when each of them has used up their pauses, by the monotonic clock.
     @GuardedBy("this")
-    private final Map<String, Long> usedUntil = new LinkedHashMap<>();
+    private final SequencedMap<String, Long> usedUntil = new LinkedHashMap<>();
 
     /// @param atOnce how often somebody may do it without a pause, from 1
     RateLimiter(Clock clock, int atOnce, Duration pause) {
@@ -33,10 +33,9 @@ final class RateLimiter {
         if (used > aheadNanos) {
             return false;
         }
-        usedUntil.remove(who); // The new entry becomes the last one.
-        usedUntil.put(who, now + used + pauseNanos);
+        usedUntil.putLast(who, now + used + pauseNanos);
         if (usedUntil.size() > REMEMBERED_MAX) {
-            usedUntil.remove(usedUntil.keySet().iterator().next());
+            usedUntil.pollFirstEntry();
         }
         return true;
     }

@@ -197,9 +197,10 @@ final class Register implements AutoCloseable {
         }
     }
 
-    /// Waits until everything is known that the store has now.
-    void awaitNewest() {
-        await(store.revision());
+    /// Returns the users and roles with every change that any node has acknowledged.
+    People current() {
+        catchUp();
+        return known.people();
     }
 
     /// Waits until a commit is known. If this node does not get it, the commit is done all the
@@ -213,6 +214,11 @@ final class Register implements AutoCloseable {
         } catch (NotLeadingException | StoreClosedException _) {
             recency.owe(committed);
         }
+    }
+
+    /// Waits until everything is known that the store has now.
+    void awaitNewest() {
+        await(store.revision());
     }
 
     /// Like [#await(long)], for the change that a caller has asked for. Returns its result.

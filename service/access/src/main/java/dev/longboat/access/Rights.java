@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// What somebody may do: the sum of their grants. Grants whose ranges touch count as one, so a
 /// range may be covered by several of them together. Immutable.
@@ -50,12 +51,9 @@ public final class Rights {
     static Rights of(Collection<Grant> grants, List<KeyRange> writeOnly) {
         Map<Right, Ranges> ranges = new EnumMap<>(Right.class);
         for (Right right : Right.values()) {
-            ranges.put(
-                    right,
-                    Ranges.of(grants.stream()
-                            .filter(grant -> grant.right().includes(right))
-                            .map(Grant::keys)
-                            .toList()));
+            Stream<Grant> including =
+                    grants.stream().filter(grant -> grant.right().includes(right));
+            ranges.put(right, Ranges.of(including.map(Grant::keys).toList()));
         }
         Rights plain = new Rights(ranges, false, Optional.empty());
         if (writeOnly.isEmpty()) {

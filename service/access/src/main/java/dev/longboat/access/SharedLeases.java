@@ -10,6 +10,8 @@ import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.api.internal.LeaseRights;
 import dev.longboat.engine.Store;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// read all of them. Safe for concurrent use.
 public final class SharedLeases {
     private static final int PAGE_KEYS = 1024;
+    private static final int LEASES_AT_ONCE = 1000;
 
     private final Store store;
     private final GuardedStore guarded;
@@ -83,10 +86,44 @@ public final class SharedLeases {
     /// Shows a visitor those keys of a lease that the principal may read. Blocks on disk.
     public void forEachKey(Lease lease, Consumer<Key> visitor) {
         var _ = visit(lease, key -> {
-            if (guarded.principal().rights().allow(Right.READ, key)) {
+            if (mayRead(key)) {
                 visitor.accept(key);
             }
         });
+    }
+
+    /// Does what [GuardedStore#leases] says.
+    List<LeaseStatus> usable(long after, int limit) {
+        if (guarded.principal().rights().allowOnAll(Right.ADMIN)) {
+            return store.core().leasesAsync(after, limit).join();
+        }
+        List<LeaseStatus> usable = new ArrayList<>();
+        for (long last = after; usable.size() < limit; ) {
+            List<LeaseStatus> page =
+                    store.core().leasesAsync(last, LEASES_AT_ONCE).join();
+            page.stream()
+                    .filter(each -> own.mayUse(each.lease()))
+                    .limit(limit - usable.size())
+                    .forEach(usable::add);
+            if (page.size() < LEASES_AT_ONCE) {
+                break;
+            }
+            last = page.getLast().lease().id();
+        }
+        return usable;
+    }
+
+    /// Does what [GuardedStore#heldKeys] says.
+    HeldKeys heldKeys(Lease lease, byte[] after, int keysMax) {
+        HeldKeys page = store.core().heldKeys(lease, after, keysMax);
+        while (page.more() && page.keys().stream().noneMatch(this::mayRead)) {
+            page = store.core().heldKeys(lease, page.keys().getLast().bytes(), keysMax);
+        }
+        return new HeldKeys(page.keys().stream().filter(this::mayRead).toList(), page.more());
+    }
+
+    private boolean mayRead(Key key) {
+        return guarded.principal().rights().allow(Right.READ, key);
     }
 
     private void require(Right right, Lease lease) {

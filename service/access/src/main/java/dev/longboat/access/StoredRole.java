@@ -4,16 +4,21 @@ import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyValue;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// A role as the store keeps it. Immutable.
+///
+/// A grant is stored as the right, the first key and the key before which the range ends, both in
+/// hexadecimal digits. A `-` stands for the first key of all, or for the end.
 ///
 /// @param writeOnly the keys that it allows to write without reading them. They have a field of
 ///     their own, so that a reader which does not know it allows less, and never more
 record StoredRole(String name, List<Grant> grants, List<KeyRange> writeOnly) {
     private static final String GRANT = "grant";
     private static final String WRITE_ONLY = "write-only";
+    private static final String OPEN = "-";
 
     static StoredRole of(Role role) {
         return new StoredRole(role.name(), role.grants(), List.of());
@@ -23,19 +28,36 @@ record StoredRole(String name, List<Grant> grants, List<KeyRange> writeOnly) {
         Fields fields = Fields.decode(stored.value().text());
         return new StoredRole(
                 AccessKeys.name(stored.key()),
-                fields.all(GRANT).stream().map(GrantText::decode).toList(),
-                fields.all(WRITE_ONLY).stream().map(GrantText::decodeKeys).toList());
+                fields.all(GRANT).stream().map(StoredRole::grant).toList(),
+                fields.all(WRITE_ONLY).stream().map(StoredRole::keys).toList());
     }
 
     byte[] encode() {
-        Fields fields = Fields.NONE;
-        for (Grant grant : grants) {
-            fields = fields.with(GRANT, GrantText.encode(grant));
-        }
-        for (KeyRange keys : writeOnly) {
-            fields = fields.with(WRITE_ONLY, GrantText.encode(keys));
-        }
-        return fields.encode();
+        return Fields.NONE
+                .with(GRANT, grants.stream().map(grant -> grant.right() + " " + text(grant.keys())))
+                .with(WRITE_ONLY, writeOnly.stream().map(StoredRole::text))
+                .encode();
+    }
+
+    private static String text(KeyRange keys) {
+        return hex(keys.first()) + " " + keys.end().map(StoredRole::hex).orElse(OPEN);
+    }
+
+    private static String hex(byte[] key) {
+        return key.length == 0 ? OPEN : HexFormat.of().formatHex(key);
+    }
+
+    private static Grant grant(String text) {
+        String[] parts = text.split(" ", 2);
+        return new Grant(Right.valueOf(parts[0]), keys(parts[1]));
+    }
+
+    private static KeyRange keys(String text) {
+        String[] parts = text.split(" ", 2);
+        byte[] from = parts[0].equals(OPEN) ? new byte[0] : HexFormat.of().parseHex(parts[0]);
+        return parts[1].equals(OPEN)
+                ? KeyRange.from(from)
+                : KeyRange.between(from, HexFormat.of().parseHex(parts[1]));
     }
 
     Role shown() {

@@ -21,26 +21,15 @@ record StoredToken(
         Fields fields = Fields.decode(stored.value().text());
         String hash = fields.text("hash");
         boolean isLogin = fields.first("login").isPresent();
+        long created = fields.number("created");
+        Token about =
+                new Token(idOf(hash), fields.text("user"), fields.text("note"), created, fields.number("expires"));
+        TokenUses.Use use = new TokenUses.Use(isLogin ? created : 0);
         return new StoredToken(
-                stored.key(),
-                stored.version().revision(),
-                hash,
-                fields.number("user-revision"),
-                isLogin,
-                about(
-                        hash,
-                        fields.text("user"),
-                        fields.text("note"),
-                        fields.number("created"),
-                        fields.number("expires")),
-                new TokenUses.Use(isLogin ? fields.number("created") : 0));
+                stored.key(), stored.version().revision(), hash, fields.number("user-revision"), isLogin, about, use);
     }
 
-    /// Returns what is known about a token. Its id is the beginning of its hash.
-    static Token about(String hash, String user, String note, long createdMillis, long expiresMillis) {
-        return new Token(idOf(hash), user, note, createdMillis, expiresMillis);
-    }
-
+    /// The id of a token is the beginning of its hash.
     static String idOf(String hash) {
         return hash.substring(0, Math.min(ID_CHARACTERS, hash.length()));
     }

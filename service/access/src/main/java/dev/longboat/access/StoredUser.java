@@ -16,19 +16,15 @@ record StoredUser(String name, Optional<String> password, List<String> roles, lo
 
     static StoredUser of(KeyValue stored) {
         Fields fields = Fields.decode(stored.value().text());
-        return new StoredUser(
-                AccessKeys.name(stored.key()),
-                fields.first("password"),
-                fields.all("role"),
-                stored.version().createRevision());
+        long created = stored.version().createRevision();
+        return new StoredUser(AccessKeys.name(stored.key()), fields.first("password"), fields.all("role"), created);
     }
 
     byte[] encode() {
-        Fields fields = password.map(hash -> Fields.NONE.with("password", hash)).orElse(Fields.NONE);
-        for (String role : roles) {
-            fields = fields.with("role", role);
-        }
-        return fields.encode();
+        return Fields.NONE
+                .with("password", password.stream())
+                .with("role", roles.stream())
+                .encode();
     }
 
     StoredUser withPassword(String hash) {

@@ -105,24 +105,20 @@ final class Tokens {
         String name = owner.name();
         String token = secrets.token();
         String hash = Secrets.hash(token);
-        Token about = StoredToken.about(hash, name, note, clock.wallMillis(), expiresMillis);
+        Token about = new Token(StoredToken.idOf(hash), name, note, clock.wallMillis(), expiresMillis);
         Set<Key> unusable = new HashSet<>();
         while (true) {
             List<StoredToken> held = read(AccessKeys.tokens(name));
-            List<StoredToken> leaving = leaving(held, login).stream().toList();
-            if (!leaving.isEmpty()) {
-                register.await(remove(author, leaving).storeRevision());
+            Optional<StoredToken> leaving = leaving(held, login);
+            if (leaving.isPresent()) {
+                register.await(remove(author, leaving.get()).storeRevision());
                 continue;
             }
             held.stream().map(StoredToken::key).forEach(unusable::add);
             Key key = StoredToken.freeSlot(name, unusable);
             unusable.add(key); // If this fails, somebody else has taken the slot, or what it had is damaged.
-            OptionalLong revision = put(
-                    author,
-                    name,
-                    login ? hasSamePassword(owner) : exists(owner),
-                    key,
-                    StoredToken.encode(hash, owner, login, about));
+            Condition isSame = login ? hasSamePassword(owner) : exists(owner);
+            OptionalLong revision = put(author, name, isSame, key, StoredToken.encode(hash, owner, login, about));
             if (revision.isPresent()) {
                 return new Committed<>(new CreatedToken(token, about), revision.getAsLong());
             }
@@ -187,16 +183,10 @@ final class Tokens {
                 .min(Comparator.comparingLong(token -> token.about().createdMillis())));
     }
 
-    /// Removes tokens, unless one of them has changed meanwhile.
-    private Commit remove(String author, List<StoredToken> leaving) {
-        return store.commit(new Transaction(
-                        leaving.stream()
-                                .map(token -> Condition.on(token.key()).revision(Is.EQUAL, token.revision()))
-                                .toList(),
-                        leaving.stream()
-                                .<Operation>map(token -> new Operation.Purge(KeyRange.only(token.key())))
-                                .toList(),
-                        List.of())
+    /// Removes a token, unless it has changed meanwhile.
+    private Commit remove(String author, StoredToken token) {
+        return store.commit(Transaction.when(Condition.on(token.key()).revision(Is.EQUAL, token.revision()))
+                .then(new Operation.Purge(KeyRange.only(token.key())))
                 .by(author));
     }
 
@@ -205,7 +195,7 @@ final class Tokens {
         Optional<StoredToken> token =
                 register.tokenWithId(id).filter(found -> user.test(found.about().user()));
         if (token.isPresent()) {
-            Commit commit = remove(author, List.of(token.get()));
+            Commit commit = remove(author, token.get());
             if (commit.succeeded()) {
                 return new Committed<>(true, commit.storeRevision());
             }

@@ -61,8 +61,8 @@ public final class UserQuarantine {
         if (access.noted(Principal.EVERYBODY, "user", "gave root a new password after a recovery", set)) {
             return true;
         }
-        register.catchUp(); // An earlier offer may have been committed although it failed.
-        return hashOfRoot(register.known().people())
+        // An earlier offer may have been committed although it failed.
+        return hashOfRoot(register.current())
                 .filter(present -> passwords.matches(password, present))
                 .isPresent();
     }

@@ -23,21 +23,14 @@ record UserStores(
                 continue;
             }
             Rights rights = sums.computeIfAbsent(user.roles(), people::rights);
-            own.put(
-                    user.name(),
-                    noted(store, trail, filter, new Principal(user.name(), rights, false, user.createRevision())));
-            programs.put(
-                    user.name(),
-                    noted(store, trail, filter, new Principal(user.name(), rights, true, user.createRevision())));
+            Principal inPerson = new Principal(user.name(), rights, false, user.createRevision());
+            Principal program = new Principal(user.name(), rights, true, user.createRevision());
+            own.put(user.name(), noted(store, trail, filter, inPerson));
+            programs.put(user.name(), noted(store, trail, filter, program));
         }
-        GuardedStore guest = own.get(StoredUser.GUEST);
-        return new UserStores(
-                people,
-                guest != null
-                        ? guest
-                        : new GuardedStore(store, people.isQuarantined() ? UserQuarantine.STRANGER : Principal.NOBODY),
-                Map.copyOf(own),
-                Map.copyOf(programs));
+        Principal stranger = people.isQuarantined() ? UserQuarantine.STRANGER : Principal.NOBODY;
+        GuardedStore guest = own.getOrDefault(StoredUser.GUEST, new GuardedStore(store, stranger));
+        return new UserStores(people, guest, Map.copyOf(own), Map.copyOf(programs));
     }
 
     private static GuardedStore noted(Store store, AuditTrail trail, WriteFilter filter, Principal principal) {

@@ -10,7 +10,7 @@ enum AccessMutant {
     EXPIRED_TOKEN_IS_ACCEPTED(
             AccessProof.TOKENS, Mutation.dropped("access.StoredToken", "isExpired", "Token.expiresMillis")),
     REVOKED_TOKEN_IS_REMEMBERED(AccessProof.TOKENS, Mutation.dropped("access.Register", "remove", "Map.remove")),
-    ANYBODY_CHANGES_USERS(AccessProof.ADMINS, Mutation.dropped("access.Access", "putUser", "Access.requireAdmin")),
+    ANYBODY_CHANGES_USERS(AccessProof.ADMINS, Mutation.dropped("access.Access", "putUser", "Access.requireOwnOrAdmin")),
     ENDED_CERTIFICATE_IS_ACCEPTED(
             AccessProof.CERTIFIED, Mutation.notLookedAt("access.LastKnown", "by", "People.accepts")),
     GUESSING_IS_NOT_SLOWED_DOWN(
