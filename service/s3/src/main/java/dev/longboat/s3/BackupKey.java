@@ -1,6 +1,7 @@
 package dev.longboat.s3;
 
 import com.google.crypto.tink.Aead;
+import com.google.crypto.tink.Configuration;
 import com.google.crypto.tink.DeterministicAead;
 import com.google.crypto.tink.InsecureSecretKeyAccess;
 import com.google.crypto.tink.KeysetHandle;
@@ -78,12 +79,10 @@ public final class BackupKey {
         }
         try {
             register();
-            return new BackupKey(
-                            file.toAbsolutePath(),
-                            KeysetHandle.generateNew(PredefinedAeadParameters.AES256_GCM, RegistryConfiguration.get()),
-                            KeysetHandle.generateNew(
-                                    PredefinedDeterministicAeadParameters.AES256_SIV, RegistryConfiguration.get()))
-                    .save();
+            Configuration registry = RegistryConfiguration.get();
+            KeysetHandle objects = KeysetHandle.generateNew(PredefinedAeadParameters.AES256_GCM, registry);
+            KeysetHandle names = KeysetHandle.generateNew(PredefinedDeterministicAeadParameters.AES256_SIV, registry);
+            return new BackupKey(file.toAbsolutePath(), objects, names).save();
         } catch (GeneralSecurityException e) {
             throw new IOException("no key can be made: " + e.getMessage(), e);
         }

@@ -107,10 +107,9 @@ public final class BackupLocation {
         if (isUrl(text)) {
             return true;
         }
-        Matcher one = ONE_BACKUP.matcher(text);
-        Path root = Path.of(one.matches() ? one.group(1) : text);
+        Path root = Path.of(root());
         return Files.isDirectory(root)
-                && !(one.matches() && Files.isDirectory(Path.of(text)))
+                && !(number().isPresent() && Files.isDirectory(Path.of(text)))
                 && BackupRepository.isOn(LinuxDisk.at(root));
     }
 
@@ -161,7 +160,7 @@ public final class BackupLocation {
     }
 
     private ObjectStore openToWrite(S3Options options, boolean isScheduled) throws IOException {
-        if (ONE_BACKUP.matcher(text).matches()) {
+        if (number().isPresent()) {
             throw new BackupException(text + " names one backup; leave out its last two parts");
         }
         if (!isUrl(text)) {
@@ -211,11 +210,9 @@ public final class BackupLocation {
     }
 
     private ObjectStore open(S3Options options, boolean isScheduled) throws IOException {
-        if (keyFile.isEmpty()) {
-            return openStored(root(), options, isScheduled);
-        }
-        BackupKey key = BackupKey.read(keyFile.get());
-        return new EncryptedObjects(openStored(root(), options, isScheduled), key);
+        Optional<BackupKey> key = keyFile.map(BackupKey::read);
+        ObjectStore stored = openStored(root(), options, isScheduled);
+        return key.isPresent() ? new EncryptedObjects(stored, key.get()) : stored;
     }
 
     /// Opens one backup of the repository: the one that is named, or else the newest.

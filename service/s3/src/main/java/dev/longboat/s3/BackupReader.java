@@ -121,10 +121,9 @@ public final class BackupReader implements AutoCloseable {
                 ? candidates().reversed().stream()
                         .takeWhile(moment::isReachedBy)
                         .reduce((_, earlier) -> earlier)
-                : moment.time()
-                        .flatMap(_ -> candidates().stream()
-                                .filter(moment::isReachedBy)
-                                .findFirst());
+                : candidates().stream()
+                        .filter(it -> moment.isPast() && moment.isReachedBy(it))
+                        .findFirst();
     }
 
     /// Returns the backups before the one that was opened last, the oldest first.
@@ -155,9 +154,7 @@ public final class BackupReader implements AutoCloseable {
 
     /// Says so if the backup that was chosen may be of a clone of the disk that began its line.
     public Optional<String> warning() {
-        return listing.headers().stream()
-                .filter(header -> header.number() == chosen)
-                .findAny()
+        return chosenHeader()
                 .flatMap(listing.lines()::beforeHandover)
                 .map(before -> "this line went on after a reboot, or from another machine or directory."
                         + " If that was a clone of the disk, the original's last is " + offer(before));
@@ -237,11 +234,13 @@ public final class BackupReader implements AutoCloseable {
 
     /// Returns the backups of the chosen one's line; all if that is unknown.
     private List<IndexHeader> sameLine() {
+        return chosenHeader().map(header -> listing.lines().of(header.series())).orElseGet(this::candidates);
+    }
+
+    private Optional<IndexHeader> chosenHeader() {
         return listing.headers().stream()
                 .filter(header -> header.number() == chosen)
-                .findAny()
-                .map(header -> listing.lines().of(header.series()))
-                .orElseGet(this::candidates);
+                .findAny();
     }
 
     /// Adds to a report of damage the newest earlier backup that does not have the damaged object.

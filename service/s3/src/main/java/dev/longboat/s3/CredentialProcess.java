@@ -24,12 +24,10 @@ final class CredentialProcess implements AwsCredentialsProvider {
     private @Nullable FutureTask<AwsCredentials> lastRun;
 
     CredentialProcess(String command, Duration timeout) {
-        this.process = ProcessCredentialsProvider.builder()
-                .command(
-                        Platform.here().isWindows()
-                                ? List.of("cmd.exe", "/S", "/C", '"' + command + '"')
-                                : List.of("sh", "-c", command))
-                .build();
+        List<String> shell = Platform.here().isWindows()
+                ? List.of("cmd.exe", "/S", "/C", '"' + command + '"')
+                : List.of("sh", "-c", command);
+        this.process = ProcessCredentialsProvider.builder().command(shell).build();
         this.timeout = timeout;
     }
 

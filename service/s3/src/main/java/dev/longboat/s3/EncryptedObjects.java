@@ -55,14 +55,13 @@ record EncryptedObjects(ObjectStore stored, BackupKey key) implements ObjectStor
 
     private String plainName(String name) {
         Matcher piece = HIDDEN_PIECE.matcher(name);
+        if (!piece.matches()) {
+            return name;
+        }
         try {
-            return piece.matches()
-                    ? piece.group(1) + "-"
-                            + HexFormat.of()
-                                    .formatHex(key.names()
-                                            .decryptDeterministically(
-                                                    HexFormat.of().parseHex(piece.group(2)), ascii(piece.group(1))))
-                    : name;
+            byte[] hash = key.names()
+                    .decryptDeterministically(HexFormat.of().parseHex(piece.group(2)), ascii(piece.group(1)));
+            return piece.group(1) + "-" + HexFormat.of().formatHex(hash);
         } catch (GeneralSecurityException _) {
             return name; // It is a foreign object.
         }

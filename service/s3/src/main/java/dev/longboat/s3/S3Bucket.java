@@ -201,11 +201,8 @@ final class S3Bucket implements ObjectStore {
 
     /// If the object has been deleted since its name was found taken, the write is repeated.
     private boolean isTakenBy(String name, byte[] bytes) {
-        return Arrays.equals(
-                bytes,
-                get(name)
-                        .orElseThrow(() -> new UncheckedIOException(
-                                new IOException("the service refuses the name, but has no such object"))));
+        String why = "the service refuses the name, but has no such object";
+        return Arrays.equals(bytes, get(name).orElseThrow(() -> new UncheckedIOException(new IOException(why))));
     }
 
     private Put putIfAbsent(String name, byte[] bytes) {

@@ -3,6 +3,7 @@ package dev.longboat.s3;
 import java.io.IOException;
 import java.net.http.HttpTimeoutException;
 import java.security.cert.CertificateException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -78,7 +79,6 @@ record S3Failure(Kind kind, String reason) {
     }
 
     private static Stream<Throwable> causes(Throwable failure) {
-        Throwable cause = failure.getCause();
-        return Stream.concat(Stream.of(failure), cause == null ? Stream.empty() : causes(cause));
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
 }

@@ -18,11 +18,9 @@ public record BackupCoverage(
     /// @param line the oldest first
     static BackupCoverage of(List<IndexHeader> line, Predicate<IndexHeader> isOwn) {
         Optional<IndexHeader> newest = line.reversed().stream().findFirst();
-        return new BackupCoverage(
-                true,
-                newest,
-                line.reversed().stream().filter(IndexHeader::isSound).findFirst(),
-                newest.stream().allMatch(isOwn));
+        Optional<IndexHeader> sound =
+                line.reversed().stream().filter(IndexHeader::isSound).findFirst();
+        return new BackupCoverage(true, newest, sound, newest.stream().allMatch(isOwn));
     }
 
     /// Returns the coverage if no backup up to this number can be trusted.

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Runs a [BackupSchedule] on four threads: one sends, one prunes and checks, one renews the
 /// [OwnerLease], and one guards the store's space and reports stalls while those wait for the
@@ -38,7 +39,7 @@ public final class BackupDriver implements AutoCloseable {
     private final BackupSchedule schedule;
     private final Optional<BackupRepair> repair;
 
-    private volatile Optional<LastBackup> finishing = Optional.empty();
+    private volatile @Nullable LastBackup finishing;
     private volatile boolean isClosed;
 
     /// Whether a successor would find all that it can expect, and no other node holds the lease.
@@ -87,14 +88,11 @@ public final class BackupDriver implements AutoCloseable {
     }
 
     private void send() {
-        Optional<LastBackup> last = finishing;
-        if (last.isEmpty()) {
+        LastBackup last = finishing;
+        if (last == null) {
             schedule.step();
-        } else if (!last.get().outcome().isDone()) {
-            last.get()
-                    .outcome()
-                    .complete(schedule.finish(
-                            last.get().isStoreClosing(), last.get().owes()));
+        } else if (!last.outcome().isDone()) {
+            last.outcome().complete(schedule.finish(last.isStoreClosing(), last.owes()));
         }
     }
 
@@ -187,7 +185,7 @@ public final class BackupDriver implements AutoCloseable {
                         Optional.of("the last backup took more than " + limit + " (" + stop.setting() + ")"),
                         stop.timeout().toMillis(),
                         TimeUnit.MILLISECONDS);
-        finishing = Optional.of(new LastBackup(stop.isStoreClosing(), owes, finished));
+        finishing = new LastBackup(stop.isStoreClosing(), owes, finished);
         if (ShutdownLogger.isShuttingDown()) {
             warnIfSlow(finished, revision);
         }

@@ -160,8 +160,7 @@ public final class BackupSchedule {
             if (objection.isPresent()) {
                 upkeep.pause();
                 reportAge();
-                lastFailure = Optional.of("no backup is taken: " + objection.get());
-                log.failure(Level.ERROR, lastFailure.orElseThrow());
+                noteFailure(Level.ERROR, "no backup is taken: " + objection.get());
                 return LOOK_MILLIS;
             }
             long beganMillis = clock.wallMillis();
@@ -179,13 +178,13 @@ public final class BackupSchedule {
             return Math.min(pauseMillis, LOOK_MILLIS);
         } catch (OvertakenException e) {
             place.close();
-            return origin.store().core().isReplica() ? 0 : failed(Level.WARNING, FileErrors.describe(e));
+            return origin.store().core().isReplica() ? 0 : failed(FileErrors.describe(e));
         } catch (IOException | RuntimeException e) {
             Throwable cause = e instanceof CompletionException && e.getCause() != null ? e.getCause() : e;
             if (cause instanceof NotLeadingException || cause instanceof StoreClosedException) {
                 return withoutLeader();
             }
-            return failed(Level.WARNING, "the backup has failed: " + FileErrors.describe(cause));
+            return failed("the backup has failed: " + FileErrors.describe(cause));
         }
     }
 
@@ -229,9 +228,8 @@ public final class BackupSchedule {
         return 0;
     }
 
-    private long failed(Level level, String message) {
-        lastFailure = Optional.of(message);
-        log.failure(level, message);
+    private long failed(String message) {
+        noteFailure(Level.WARNING, message);
         place.close();
         choice.forgetWait();
         long pauseMillis = retryMillis;
@@ -353,12 +351,8 @@ public final class BackupSchedule {
         long healed = origin.store().core().scrub().status().healed();
         BackupIndex index;
         try (Image image = source.take(isSteady && !isSpoilt(before))) {
-            index = new ImageUpload(
-                            place,
-                            image,
-                            number,
-                            new ImageUpload.Known(before, isLost, present, fingerprints),
-                            this::checkNotOvertaken)
+            ImageUpload.Known known = new ImageUpload.Known(before, isLost, present, fingerprints);
+            index = new ImageUpload(place, image, number, known, this::checkNotOvertaken)
                     .send(lineage.series(), takenMillis, Optional.of(provenance(lines, last, number)));
         }
         checkNotOvertaken();
@@ -415,9 +409,12 @@ public final class BackupSchedule {
 
     /// Reports what no step expects, such as a missing library. Any thread may call this.
     void noteFailure(Throwable cause) {
-        String message = "the backup has failed: " + cause;
+        noteFailure(Level.ERROR, "the backup has failed: " + cause);
+    }
+
+    private void noteFailure(Level level, String message) {
         lastFailure = Optional.of(message);
-        log.failure(Level.ERROR, message);
+        log.failure(level, message);
     }
 
     /// Says why backups cannot be taken, pruned or checked now, or that they [#overlap].

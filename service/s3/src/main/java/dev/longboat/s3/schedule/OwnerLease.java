@@ -241,19 +241,13 @@ final class OwnerLease {
     /// Gives the lease to the store that its holder has made, and stops claiming it. If that fails,
     /// the lease expires.
     synchronized void passTo(String owner) {
-        Optional<Claimant> former = claimant;
+        Claimant former = claimant.orElse(null);
         claimant = Optional.empty();
         try {
-            for (int attempt = 0; former.isPresent() && attempt < ATTEMPTS_MAX; attempt++) {
+            for (int attempt = 0; former != null && attempt < ATTEMPTS_MAX; attempt++) {
                 var _ = place.renew();
-                Optional<State> state = read();
-                if (state.isPresent()
-                        && (!state.get().isOf(former.get())
-                                || write(
-                                        state.get(),
-                                        owner,
-                                        state.get().since(),
-                                        former.get().address()))) {
+                if (read().orElse(null) instanceof State state
+                        && (!state.isOf(former) || write(state, owner, state.since(), former.address()))) {
                     break;
                 }
             }
