@@ -1,5 +1,6 @@
 package dev.longboat.console;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.access.Access;
 import dev.longboat.access.AuditEvent;
@@ -46,14 +47,13 @@ record AccessCalls(Access access) {
     /// @param writeOnly what it allows to write without reading, in the etcd API alone
     private record Role(String name, boolean admin, List<ShownGrant> ranges, Optional<List<ShownGrant>> writeOnly) {
         static Role of(dev.longboat.access.Role role, Map<String, List<KeyRange>> writeOnly) {
-            List<ShownGrant> written = writeOnly.getOrDefault(role.name(), List.of()).stream()
-                    .map(keys -> ShownGrant.of(new Grant(Right.WRITE, keys)))
-                    .toList();
+            Stream<ShownGrant> written = writeOnly.getOrDefault(role.name(), List.of()).stream()
+                    .map(keys -> ShownGrant.of(new Grant(Right.WRITE, keys)));
             return new Role(
                     role.name(),
                     Rights.of(role.grants()).allowOnAll(Right.ADMIN),
                     ShownGrant.all(role.grants()),
-                    written.isEmpty() ? Optional.empty() : Optional.of(written));
+                    Json.ifAny(written));
         }
     }
 
@@ -77,12 +77,12 @@ record AccessCalls(Access access) {
     /// The tokens that the caller may see.
     ///
     /// @param more true if there are more tokens than these, which are the oldest ones
-    private record Tokens(Rows tokens, Optional<Boolean> more) {}
+    record Tokens(Rows tokens, Optional<Boolean> more) {}
 
     Object people(Question question) {
         Principal by = question.store().principal();
         Map<String, List<KeyRange>> writeOnly = access.writeOnly(by);
-        Tokens tokens = tokensOf(by);
+        Tokens tokens = tokens(question);
         return new People(
                 access.users(by).stream().map(User::of).toList(),
                 access.roles(by).stream().map(role -> Role.of(role, writeOnly)).toList(),
@@ -90,16 +90,11 @@ record AccessCalls(Access access) {
                 tokens.more());
     }
 
-    Object tokens(Question question) {
-        return tokensOf(question.store().principal());
-    }
-
-    private Tokens tokensOf(Principal by) {
-        List<dev.longboat.access.Token> all = access.tokens(by, Optional.empty());
+    Tokens tokens(Question question) {
+        List<dev.longboat.access.Token> all = access.tokens(question.store().principal(), Optional.empty());
         Map<String, Long> uses = access.lastUses();
-        Rows tokens = Rows.main();
-        boolean isWhole = all.stream().map(token -> Token.of(token, uses)).allMatch(tokens::add);
-        return new Tokens(tokens, Json.ifTrue(!isWhole));
+        Rows tokens = Rows.main(all.stream().map(token -> Token.of(token, uses)));
+        return new Tokens(tokens, Json.ifTrue(tokens.size() < all.size()));
     }
 
     /// What somebody did, newest first.
@@ -110,11 +105,13 @@ record AccessCalls(Access access) {
     /// Something that somebody did. A change of many keys has a folder and a number of keys, and
     /// the revision at which it happened.
     ///
+    /// @param place the revision at which the store got it, which orders the trail
     /// @param action `write` or `delete` for a change of keys; a word of the audit trail otherwise
     /// @param from the address from which somebody logged in
     /// @param detail more about it, for people to read
     /// @param refused true if it was not allowed
     private record Event(
+            @JsonIgnore long place,
             Optional<Long> revision,
             long stampMs,
             Optional<String> by,
@@ -129,39 +126,34 @@ record AccessCalls(Access access) {
                     .flatMap(Optional::stream)
                     .anyMatch(text -> text.toLowerCase(Locale.ROOT).contains(lowerCase));
         }
-    }
 
-    /// An event with its place in the trail, which is the revision at which the store got it.
-    private record Placed(long revision, Event event) {
-        static Placed of(AuditEvent event) {
-            return new Placed(
+        static Event of(AuditEvent event) {
+            return new Event(
                     event.id(),
-                    new Event(
-                            Optional.empty(),
-                            event.timeMillis(),
-                            Json.ifText(event.user()),
-                            event.what(),
-                            PrefixName.NONE,
-                            Optional.empty(),
-                            Json.ifText(event.address()),
-                            Json.ifText(event.detail()),
-                            Json.ifTrue(REFUSED.contains(event.what()))));
+                    Optional.empty(),
+                    event.timeMillis(),
+                    Json.ifText(event.user()),
+                    event.what(),
+                    PrefixName.NONE,
+                    Optional.empty(),
+                    Json.ifText(event.address()),
+                    Json.ifText(event.detail()),
+                    Json.ifTrue(REFUSED.contains(event.what())));
         }
 
-        static Placed of(LargeChange change) {
+        static Event of(LargeChange change) {
             ShownLargeChange large = ShownLargeChange.of(change);
-            return new Placed(
+            return new Event(
                     change.revision(),
-                    new Event(
-                            Optional.of(change.revision()),
-                            change.stampMs(),
-                            large.by(),
-                            change.puts() == 0 ? "delete" : "write",
-                            large.folder(),
-                            Optional.of(large.keys()),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty()));
+                    Optional.of(change.revision()),
+                    change.stampMs(),
+                    large.by(),
+                    change.puts() == 0 ? "delete" : "write",
+                    large.folder(),
+                    Optional.of(large.keys()),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
         }
     }
 
@@ -177,18 +169,17 @@ record AccessCalls(Access access) {
         List<LargeChange> large = largeChanges(store, end);
         // Below the oldest large change that was read, the page would lack others.
         long floor = large.size() < EVENTS_MAX ? 0 : large.getLast().revision();
-        List<Placed> page = Stream.concat(
-                        events.stream().map(Placed::of), large.stream().map(Placed::of))
-                .filter(placed -> placed.revision() >= floor)
-                .filter(placed -> by.isEmpty() || by.equals(placed.event().by()))
-                .filter(placed -> action.stream().allMatch(placed.event().action()::equals))
-                .filter(placed -> search.stream().allMatch(placed.event()::mentions))
-                .sorted(Comparator.comparingLong(Placed::revision).reversed())
+        List<Event> page = Stream.concat(
+                        events.stream().map(Event::of), large.stream().map(Event::of))
+                .filter(event -> event.place() >= floor)
+                .filter(event -> by.isEmpty() || by.equals(event.by()))
+                .filter(event -> action.stream().allMatch(event.action()::equals))
+                .filter(event -> search.stream().allMatch(event::mentions))
+                .sorted(Comparator.comparingLong(Event::place).reversed())
                 .limit(EVENTS_MAX)
                 .toList();
-        long next = page.size() < EVENTS_MAX ? floor : page.getLast().revision();
-        return new Trail(
-                page.stream().map(Placed::event).toList(), Json.ifNotZero(next).map(String::valueOf));
+        long next = page.size() < EVENTS_MAX ? floor : page.getLast().place();
+        return new Trail(page, Json.ifNotZero(next).map(String::valueOf));
     }
 
     /// Returns the newest changes of many keys before a revision.

@@ -36,9 +36,7 @@ record AccessChanges(Access access) {
     Object addUser(Question question) {
         UserBody body = Json.read(question.request().body(), UserBody.class);
         String name = required(body.name());
-        if (body.ifRoles().isPresent()) {
-            throw Json.malformed("a new user has no if_roles");
-        }
+        Json.refuseIf(body.ifRoles().isPresent(), "a new user has no if_roles");
         if (access.users(by(question)).stream().map(User::name).anyMatch(name::equals)) {
             throw Json.conflict("there is a user " + name + " already");
         }
@@ -50,31 +48,22 @@ record AccessChanges(Access access) {
     Object changeUser(Question question) {
         UserBody body = Json.read(question.request().body(), UserBody.class);
         String name = required(body.name());
-        if (body.password().isEmpty() && body.roles().isEmpty()) {
-            throw Json.malformed("give a password or roles");
-        }
-        access.putUser(
-                by(question),
-                name,
-                password(body),
-                body.roles(),
-                existing(
-                        "user",
-                        name,
-                        now -> body.ifRoles().stream()
-                                .allMatch(seen -> Set.copyOf(seen).equals(Set.copyOf(now.roles())))));
+        Json.refuseIf(body.password().isEmpty() && body.roles().isEmpty(), "give a password or roles");
+        Predicate<User> isAsSeen =
+                now -> body.ifRoles().stream().allMatch(seen -> Set.copyOf(seen).equals(Set.copyOf(now.roles())));
+        access.putUser(by(question), name, password(body), body.roles(), existing("user", name, isAsSeen));
         return new Named(name);
     }
 
     private static Optional<String> password(UserBody body) {
-        if (body.password().filter(String::isEmpty).isPresent()) {
-            throw Json.malformed("the password is empty; give one, or leave the field out");
-        }
+        Json.refuseIf(
+                body.password().filter(String::isEmpty).isPresent(),
+                "the password is empty; give one, or leave the field out");
         return body.password();
     }
 
     Object removeUser(Question question) {
-        String name = required(question.text("name"));
+        String name = question.required("name");
         if (!access.deleteUser(by(question), name)) {
             throw missing("user", name);
         }
@@ -84,9 +73,7 @@ record AccessChanges(Access access) {
     Object addRole(Question question) {
         RoleBody body = Json.read(question.request().body(), RoleBody.class);
         Role role = role(body);
-        if (body.ifRanges().isPresent()) {
-            throw Json.malformed("a new role has no if_ranges");
-        }
+        Json.refuseIf(body.ifRanges().isPresent(), "a new role has no if_ranges");
         if (access.roles(by(question)).stream().map(Role::name).anyMatch(role.name()::equals)) {
             throw Json.conflict("there is a role " + role.name() + " already");
         }
@@ -97,13 +84,8 @@ record AccessChanges(Access access) {
     Object changeRole(Question question) {
         RoleBody body = Json.read(question.request().body(), RoleBody.class);
         Role role = role(body);
-        access.changeGrants(
-                by(question),
-                role,
-                existing(
-                        "role",
-                        role.name(),
-                        now -> body.ifRanges().stream().allMatch(ShownGrant.all(now.grants())::equals)));
+        Predicate<Role> isAsSeen = now -> body.ifRanges().stream().allMatch(ShownGrant.all(now.grants())::equals);
+        access.changeGrants(by(question), role, existing("role", role.name(), isAsSeen));
         return new Named(role.name());
     }
 
@@ -114,7 +96,7 @@ record AccessChanges(Access access) {
     }
 
     Object removeRole(Question question) {
-        String name = required(question.text("name"));
+        String name = question.required("name");
         if (!access.deleteRole(by(question), name)) {
             throw missing("role", name);
         }
@@ -126,12 +108,10 @@ record AccessChanges(Access access) {
 
     Object addToken(Question question) {
         Optional<Long> ttlMillis = question.duration("ttl").map(Duration::toMillis);
-        if (ttlMillis.filter(millis -> millis <= 0).isPresent()) {
-            throw Json.malformed("ttl must be longer than 0; for a token that never expires, leave it out");
-        }
-        if (question.has("user") && question.text("user").isEmpty()) {
-            throw Json.malformed("the user is empty; for a token of your own, leave the field out");
-        }
+        Json.refuseIf(
+                ttlMillis.filter(millis -> millis <= 0).isPresent(),
+                "ttl must be longer than 0; for a token that never expires, leave it out");
+        Json.refuseIf(question.isEmpty("user"), "the user is empty; for a token of your own, leave the field out");
         CreatedToken created = access.createToken(
                 by(question), question.text("user"), question.text("note").orElse(""), ttlMillis.orElse(0L));
         return new NewToken(created.about().id(), created.about().user(), created.token());

@@ -78,11 +78,8 @@ record CallCounts(CallStatistics statistics) {
         try {
             return answering.get().handle((answer, thrown) -> {
                 if (thrown != null) {
-                    throw failed(
-                            call,
-                            route,
-                            question,
-                            thrown instanceof RuntimeException e ? e : new CompletionException(thrown));
+                    RuntimeException e = thrown instanceof RuntimeException it ? it : new CompletionException(thrown);
+                    throw failed(call, route, question, e);
                 }
                 return answered(call, route, question, answer);
             });
@@ -98,7 +95,7 @@ record CallCounts(CallStatistics statistics) {
     }
 
     private <A extends Answer> A answered(CountedCall call, String route, Question question, A answer) {
-        String user = question.request().visitor().store().principal().name();
+        String user = question.visitor().store().principal().name();
         if (OPERATIONS.containsKey(route)) {
             OPERATIONS.get(route).apply(statistics).increment();
         }
@@ -113,7 +110,7 @@ record CallCounts(CallStatistics statistics) {
 
     /// Counts a failure, and returns what is to be thrown.
     private static RuntimeException failed(CountedCall call, String route, Question question, RuntimeException e) {
-        String user = question.request().visitor().store().principal().name();
+        String user = question.visitor().store().principal().name();
         if (e instanceof CancellationException || e instanceof RejectedExecutionException) {
             call.failed(Status.Code.CANCELLED, user);
             return e;

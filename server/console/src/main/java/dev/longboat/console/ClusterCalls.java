@@ -86,17 +86,19 @@ record ClusterCalls(CallResources resources, GuardedStore whole) {
     }
 
     private Optional<Long> free(NodeState node) {
-        return node.getRole() == NodeState.Role.ALONE
-                ? StorageCalls.free(whole.statistics().space())
-                : Optional.of(node.getFreeBytes()).filter(bytes -> bytes >= 0);
+        return Json.ifKnown(
+                node.getRole() == NodeState.Role.ALONE
+                        ? whole.statistics().space().freeBytes()
+                        : node.getFreeBytes());
     }
 
     /// Who leads after a hand-over.
     private record Leader(String leader) {}
 
     Object handOver(Question question) {
-        String node = question.text("node").orElseThrow(() -> Json.malformed("the node is missing"));
-        ClusterChange change = ClusterChange.newBuilder().setTransfer(node).build();
+        ClusterChange change = ClusterChange.newBuilder()
+                .setTransfer(question.required("node"))
+                .build();
         return new Leader(ClusterChanges.change(resources, question.store().principal(), change)
                 .join()
                 .getLeader());

@@ -199,7 +199,7 @@ final class ConsoleSite implements Site {
 
     @Override
     public Answer answer(Request request) throws InterruptedException {
-        String route = request.method() + " " + request.path();
+        String route = request.route();
         Call call = calls.get(route);
         if (call == null) {
             List<String> methods = methodsOf(request.path());
@@ -217,7 +217,7 @@ final class ConsoleSite implements Site {
 
     @Override
     public Optional<CompletableFuture<Answer.Bytes>> tryAnswer(Request request) {
-        String route = request.method() + " " + request.path();
+        String route = request.route();
         boolean isWrite = WRITES_OF_A_KEY.containsKey(route);
         if (!(isWrite || READS_OF_A_KEY.contains(route)) || !warm.contains(route)) {
             return Optional.empty();
@@ -239,8 +239,7 @@ final class ConsoleSite implements Site {
     }
 
     private Answer awaitWrite(Question question) {
-        return write(question.request().method() + " " + question.request().path(), question)
-                .join();
+        return write(question.request().route(), question).join();
     }
 
     /// Returns the refusal for an exception of this module, and passes any other one on.
@@ -266,7 +265,7 @@ final class ConsoleSite implements Site {
     /// At a node of a cluster, a read passes one barrier before its turn. So whatever it looks at
     /// is current, and it keeps no shared thread waiting for the leader.
     private Answer answer(String route, Call call, Question question) throws InterruptedException {
-        Visitor visitor = question.request().visitor();
+        Visitor visitor = question.visitor();
         if (REVERTS.contains(route)) {
             return visitor.reverts().take(() -> answer(call, question.renewed()));
         }

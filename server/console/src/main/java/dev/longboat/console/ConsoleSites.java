@@ -41,10 +41,7 @@ public final class ConsoleSites {
     public static Map<String, Site> of(
             CallResources resources, Store store, Supplier<ServerSettings> settings, Optional<FollowedEtcd> etcd) {
         GuardedStore whole = new GuardedStore(store, Principal.EVERYBODY);
-        return Map.of(
-                "/api/v1",
-                new ConsoleSite(resources, whole, settings, MeasureDriver::execute, etcd),
-                "/",
-                new PageSite());
+        Site api = new ConsoleSite(resources, whole, settings, MeasureDriver::execute, etcd);
+        return Map.of("/api/v1", api, "/", new PageSite());
     }
 }

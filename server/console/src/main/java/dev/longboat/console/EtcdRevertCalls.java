@@ -92,18 +92,14 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
 
     private Object answer(Question question, Function<Planning, Object> work) {
         FollowedEtcd followed =
-                etcd.orElseThrow(() -> conflict("this needs a server with --follow and --follow-write"));
+                etcd.orElseThrow(() -> Json.conflict("this needs a server with --follow and --follow-write"));
         try {
             Planning planning = new Planning(question, followed);
             planning.run();
             return work.apply(planning);
         } catch (EtcdException e) {
-            throw conflict(String.valueOf(e.getMessage()));
+            throw Json.conflict(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static RefusedException conflict(String message) {
-        return new RefusedException(Failure.of(ErrorReason.CONFLICT, message));
     }
 
     private static Key key(ByteString wire) {
@@ -112,6 +108,10 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
 
     private static String name(Key key) {
         return new String(key.bytes(), 0, Math.min(key.size(), NAME_BYTES_MAX), UTF_8);
+    }
+
+    private static Rows names(Stream<Key> keys) {
+        return Rows.names(keys.limit(NAMED_MAX).toList());
     }
 
     private static List<StandIns.Change> changes(GuardedStore store, ByteString key, long before) {
@@ -142,13 +142,11 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             this.store = question.store();
             this.isUndo = question.has("revisions");
             this.isWhole = isUndo && !question.flag("skip_conflicts");
-            EtcdEditor editor =
-                    etcd.open(store.principal(), question.request().visitor().origin(), etcd.prefix());
+            EtcdEditor editor = etcd.open(store.principal(), question.visitor().origin(), etcd.prefix());
             Storage copy = new KubeStorage(question, etcd.prefix());
             this.history = new CopyHistory(
                     new CopiedKeys(ByteString.copyFromUtf8(etcd.prefix())),
-                    (key, revision) ->
-                            question.store().get(key(key), View.at(revision)).map(StoredKey::of),
+                    (key, revision) -> store.get(key(key), View.at(revision)).map(StoredKey::of),
                     Gaps.of(copy).standIns(copy, (key, before) -> changes(question.store(), key, before)));
             this.revert = new EtcdRevert(
                     editor,
@@ -166,11 +164,8 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             }
             ranges.forEach(isUndo ? this::foreseeUndo : this::foreseeRevert);
             if (question.isAtTime()) {
-                undated = TimeDoubt.of(
-                                new Outages(new KubeStorage(question, "")),
-                                history.keys().prefix(),
-                                question.time(),
-                                question.exactAt())
+                Outages outages = new Outages(new KubeStorage(question, ""));
+                undated = TimeDoubt.of(outages, history.keys().prefix(), question.time(), question.exactAt())
                         .flatMap(doubt -> judge(doubt, ranges));
             }
             revert.plan(candidates, moment);
@@ -178,17 +173,17 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
 
         private Optional<String> judge(TimeDoubt doubt, List<KeyRange> ranges) {
             try (GuardedSnapshot end = store.snapshot(View.at(doubt.until()))) {
-                ranges.stream()
-                        .flatMap(it -> it.without(out.prefixes()).stream())
-                        .forEach(keys -> {
-                            try (EventCursor events = end.events(keys, doubt.after())) {
-                                while (events.next()) {
-                                    doubt.add(
-                                            events.current().revision(),
-                                            name(events.current().key()));
-                                }
+                for (KeyRange range : ranges) {
+                    for (KeyRange keys : range.without(out.prefixes())) {
+                        try (EventCursor events = end.events(keys, doubt.after())) {
+                            while (events.next()) {
+                                doubt.add(
+                                        events.current().revision(),
+                                        name(events.current().key()));
                             }
-                        });
+                        }
+                    }
+                }
             }
             return doubt.judge();
         }
@@ -227,14 +222,10 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
 
         Plan shown() {
             List<Candidate> planned = revert.planned();
-            ValueReading values = ValueReading.whole();
-            Rows items = Rows.main();
-            boolean _ = planned.stream()
+            Rows items = RevertCalls.items(planned.stream()
                     .limit(ITEMS_MAX)
                     .map(this::item)
-                    .filter(it -> it.now().isPresent() || it.after().isPresent()) // Others write meanwhile.
-                    .map(it -> RevertCalls.item(it, values))
-                    .allMatch(items::add);
+                    .filter(it -> it.now().isPresent() || it.after().isPresent())); // Others write meanwhile.
             return new Plan(
                     revert.fingerprint(),
                     moment,
@@ -243,10 +234,7 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
                     leftNames(),
                     isUndo ? conflicts() : 0,
                     revert.leasesUnknown().size(),
-                    Rows.names(revert.leasesUnknown().stream()
-                            .limit(NAMED_MAX)
-                            .map(EtcdRevertCalls::key)
-                            .toList()),
+                    names(revert.leasesUnknown().stream().map(EtcdRevertCalls::key)),
                     undated,
                     revert.touches(Storage.USUAL_PREFIX),
                     items,
@@ -260,11 +248,8 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         }
 
         private Rows leftNames() {
-            return Rows.names(Stream.concat(
-                            left.keys().stream(),
-                            revert.left().keySet().stream().map(EtcdRevertCalls::key))
-                    .limit(NAMED_MAX)
-                    .toList());
+            return names(Stream.concat(
+                    left.keys().stream(), revert.left().keySet().stream().map(EtcdRevertCalls::key)));
         }
 
         private long conflicts() {
@@ -293,10 +278,9 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
             if (isWhole && conflicts() > 0) {
                 throw stopped();
             }
-            if (!question.text("plan")
-                    .orElseThrow(() -> Json.malformed("the plan of a preview is missing"))
-                    .equals(revert.fingerprint())) {
-                throw conflict("the plan has changed meanwhile; nothing was done");
+            String plan = question.text("plan").orElseThrow(() -> Json.malformed("the plan of a preview is missing"));
+            if (!plan.equals(revert.fingerprint())) {
+                throw Json.conflict("the plan has changed meanwhile; nothing was done");
             }
             try {
                 revert.write();

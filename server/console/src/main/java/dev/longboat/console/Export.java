@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /// The keys of a folder at one revision, as a file that is sent while it is read. Each part is read
 /// in a turn of its own, so a slow client holds no shared thread. Immutable.
@@ -44,19 +45,11 @@ record Export(
         int stripped = question.text("strip_prefix").isEmpty()
                 ? PairWriter.strippedByDefault(format, question.prefix())
                 : question.flag("strip_prefix") ? question.prefix().length : 0;
-        if (question.flag("typed") && !format.isNested()) {
-            throw Json.malformed("typed needs the format yaml or json-tree");
-        }
+        Json.refuseIf(question.flag("typed") && !format.isNested(), "typed needs the format yaml or json-tree");
         question.store().requireReading(question.keys());
         long at = question.at();
-        return new Export(
-                question,
-                question.keys(),
-                at,
-                LeftOut.ifAsked(question, at),
-                format,
-                stripped,
-                question.flag("as_text"));
+        LeftOut out = LeftOut.ifAsked(question, at);
+        return new Export(question, question.keys(), at, out, format, stripped, question.flag("as_text"));
     }
 
     /// @param quotedLiterals how many values would be strings only because `typed` is not given
@@ -72,20 +65,18 @@ record Export(
         Export export = of(question);
         try (GuardedSnapshot snapshot = question.store().snapshot(View.at(export.at))) {
             ExportSize size = export.size(snapshot);
-            size.checkCanFit(question.request().visitor().connectionBudget());
-            if (export.format.isConfiguration()) {
-                try (HeldExport held = export.held(OutputStream.nullOutputStream())) {
-                    return new Preview(
-                            size,
-                            Json.ifNotZero(held.read(snapshot, export.parts(), export.stripped)
-                                    .quotedLiterals()),
-                            Json.ifNotZero(held.folderEntries()),
-                            export.leftOut.shown());
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
+            size.checkCanFit(question.budget());
+            if (!export.format.isConfiguration()) {
+                return new Preview(size, Optional.empty(), Optional.empty(), export.leftOut.shown());
             }
-            return new Preview(size, Optional.empty(), Optional.empty(), export.leftOut.shown());
+            try (HeldExport held = export.held(OutputStream.nullOutputStream())) {
+                long quoted =
+                        held.read(snapshot, export.parts(), export.stripped).quotedLiterals();
+                return new Preview(
+                        size, Json.ifNotZero(quoted), Json.ifNotZero(held.folderEntries()), export.leftOut.shown());
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
         }
     }
 
@@ -99,12 +90,11 @@ record Export(
 
     private ExportSize size(GuardedSnapshot snapshot) {
         byte[] prefix = question.prefix();
+        Predicate<KeyValue> isExported = pair -> !format.isConfiguration()
+                || !Pair.isFolderEntry(prefix, pair.value().size());
         if (stripped > 0
                 && stripped == prefix.length
-                && snapshot.get(Key.of(prefix))
-                        .filter(pair -> !format.isConfiguration()
-                                || !Pair.isFolderEntry(prefix, pair.value().size()))
-                        .isPresent()) {
+                && snapshot.get(Key.of(prefix)).filter(isExported).isPresent()) {
             throw FileProblem.of(
                             "KEY_IS_PREFIX",
                             "a key is equal to the prefix, and has no name without it; keep the prefix")
@@ -115,9 +105,7 @@ record Export(
 
     private HeldExport held(OutputStream out) throws IOException {
         return new HeldExport(
-                question.request().visitor().connectionBudget(),
-                PairWriter.of(format, out, false, question.flag("typed")),
-                this::expiresMillis);
+                question.budget(), PairWriter.of(format, out, false, question.flag("typed")), this::expiresMillis);
     }
 
     private Optional<Instant> endElsewhere(KeyVersion version) {
@@ -142,7 +130,7 @@ record Export(
 
     private void send(Answer.Output output) throws IOException, InterruptedException {
         GuardedStore store = question.store();
-        Visitor visitor = question.request().visitor();
+        Visitor visitor = question.visitor();
         try (GuardedSnapshot snapshot = store.locally(() -> store.snapshot(View.at(at)))) {
             ExportSize size = visitor.longWork().take(() -> size(snapshot));
             BooleanSupplier mustEnd = () -> snapshot.isInTheWay() || !question.mayStillRead(List.of(range));
@@ -186,9 +174,7 @@ record Export(
 
         @Override
         public void write(byte[] bytes, int offset, int length) {
-            if (mustEnd.getAsBoolean()) {
-                throw new CancellationException("the export may not go on");
-            }
+            endIf(mustEnd);
             isWanted = isWanted && output.write(Arrays.copyOfRange(bytes, offset, offset + length), mustEnd);
         }
     }
@@ -199,13 +185,17 @@ record Export(
         PairWriter writer =
                 PairWriter.of(format, part, asText, false, size.leased() > 0 && !question.flag("without_ttl"));
         for (boolean hasMore = true; hasMore; ) {
-            if (mustEnd.getAsBoolean()) {
-                throw new CancellationException("the export may not go on");
-            }
-            hasMore = question.request().visitor().reading().take(() -> fill(part, cursor, writer));
+            endIf(mustEnd);
+            hasMore = question.visitor().reading().take(() -> fill(part, cursor, writer));
             byte[] bytes = part.toByteArray();
             part.reset();
             hasMore &= output.write(bytes, mustEnd);
+        }
+    }
+
+    private static void endIf(BooleanSupplier mustEnd) {
+        if (mustEnd.getAsBoolean()) {
+            throw new CancellationException("the export may not go on");
         }
     }
 
@@ -241,10 +231,10 @@ record Export(
     }
 
     private Map<String, String> headers(ExportSize size) {
+        String file = "export-r" + size.revision() + "." + (format == Format.JSON_TREE ? Format.JSON : format);
         return Map.of(
                 "Content-Disposition",
-                "attachment; filename=export-r" + size.revision() + "."
-                        + (format == Format.JSON_TREE ? Format.JSON : format),
+                "attachment; filename=" + file,
                 Answers.REVISION,
                 String.valueOf(size.revision()),
                 "Longboat-Leased-Keys",

@@ -21,12 +21,10 @@ import dev.longboat.survey.KeyFilter;
 import dev.longboat.survey.LazyChild;
 import dev.longboat.survey.Page;
 import dev.longboat.survey.Search;
-import dev.longboat.survey.Since;
 import dev.longboat.survey.Survey;
 import java.net.URLDecoder;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
@@ -44,7 +42,7 @@ final class FolderCalls {
     static Object tree(Question question) {
         try (Survey survey = question.survey()) {
             Tree tree = new Tree(survey, open(question), question.flag("deleted"), Seen.of(question), Rows.main());
-            boolean _ = tree.add(Optional.empty(), 0);
+            boolean _ = tree.add(new byte[0], 0);
             return new TreeAnswer(
                     survey.revision(),
                     tree.rows(),
@@ -93,14 +91,13 @@ final class FolderCalls {
         /// Adds what is in a folder, and in its folders that are open. What there is no room for is
         /// left out, like what a folder has beyond the rows that a tree shows.
         ///
-        /// @param folder empty for the whole store
+        /// @param prefix that of the folder; empty for the whole store
         /// @return false if there is no room for anything else
-        boolean add(Optional<Key> folder, int depth) {
-            byte[] prefix = folder.map(Key::bytes).orElseGet(() -> new byte[0]);
+        boolean add(byte[] prefix, int depth) {
             Page<LazyChild> page = survey.names(prefix, Optional.empty(), withDeleted, ROWS);
             boolean hasRoom = page.rows().stream().allMatch(lazy -> add(lazy, depth));
             if (!hasRoom || page.next().isPresent()) {
-                rows.end(TreeAnswer.more(folder, depth));
+                rows.end(new TreeAnswer.MoreRow(PrefixName.of(prefix), depth, true));
             }
             return hasRoom;
         }
@@ -109,13 +106,8 @@ final class FolderCalls {
             TreeAnswer.Row row = seen.contains(rows.size())
                     ? TreeAnswer.row(lazy.child().get(), depth)
                     : TreeAnswer.unseen(lazy, depth);
-            if (!rows.add(row)) {
-                return false;
-            }
-            if (lazy.isFolder() && open.contains(lazy.name())) {
-                return add(Optional.of(lazy.name()), depth + 1);
-            }
-            return true;
+            boolean isOpen = lazy.isFolder() && open.contains(lazy.name());
+            return rows.add(row) && (!isOpen || add(lazy.name().bytes(), depth + 1));
         }
     }
 
@@ -148,11 +140,9 @@ final class FolderCalls {
             Tally holds = survey.tally(prefix);
             Page<Child.Leaf> page = survey.keys(prefix, filter, search, question.from(), ROWS);
             ValueReading values = ValueReading.cut();
-            Rows rows = Rows.main();
-            boolean isWhole = page.rows().stream()
-                    .map(leaf -> new Entry(ShownEvent.of(leaf.event(), values::read), since(leaf)))
-                    .allMatch(rows::add);
-            Optional<Key> next = isWhole
+            Rows rows = Rows.main(page.rows().stream()
+                    .map(leaf -> new Entry(ShownEvent.of(leaf.event(), values::read), since(leaf))));
+            Optional<Key> next = rows.size() == page.rows().size()
                     ? page.next()
                     : Optional.of(page.rows().get(rows.size()).event().key());
             return new Entries(
@@ -185,7 +175,7 @@ final class FolderCalls {
                             ErrorReason.CLUSTER_REFUSED,
                             "a folder of this size can be one change only when all nodes run 2.0; until then, use lbclient del"));
         }
-        Caller caller = question.request().visitor().connectionBudget().caller();
+        Caller caller = question.budget().caller();
         ChangeChain chain = new ChangeChain(question.note());
         long keys = 0;
         long last = 0;
@@ -213,6 +203,6 @@ final class FolderCalls {
 
     /// Returns what has become of a key, as a word.
     static Optional<String> since(Child.Leaf leaf) {
-        return leaf.since().map(Since::name).map(name -> name.toLowerCase(Locale.ROOT));
+        return leaf.since().map(Json::word);
     }
 }

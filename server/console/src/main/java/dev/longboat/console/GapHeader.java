@@ -23,7 +23,7 @@ record GapHeader(String name, String interval) {
     /// @param whole the store, with the right to read everything
     static Optional<GapHeader> of(Question question, GuardedStore whole) {
         return ofGap(question, whole)
-                .or(() -> ShownOutage.of(question, whole)
+                .or(() -> ShownGap.outage(question, whole)
                         .map(it -> new GapHeader("Longboat-Outage", it.fromMs(), it.toMs())));
     }
 
@@ -41,8 +41,7 @@ record GapHeader(String name, String interval) {
             return Optional.empty();
         }
         long revision = question.at();
-        Optional<Instant> time =
-                question.text("at").filter(at -> !at.startsWith("r")).map(Instant::parse);
+        Optional<Instant> time = question.isAtTime() ? Optional.of(question.time()) : Optional.empty();
         return gaps.stream()
                 .filter(gap -> gap.hides(revision, time))
                 .findFirst()

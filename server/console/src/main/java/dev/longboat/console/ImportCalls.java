@@ -59,11 +59,7 @@ final class ImportCalls {
             Optional<KeyRange> replaced = question.flag("replace") ? Optional.of(question.keys()) : Optional.empty();
             ImportPlan<KeyValue> difference = ImportDifference.of(file, snapshot, replaced);
             ValueReading values = ValueReading.cut();
-            Rows items = Rows.main();
-            boolean _ = difference.steps().stream()
-                    .limit(ITEMS_MAX)
-                    .map(step -> item(step, values))
-                    .allMatch(items::add);
+            Rows items = Rows.main(difference.steps().stream().limit(ITEMS_MAX).map(step -> item(step, values)));
             return new Plan(
                     file.summary().format().toString(),
                     Json.ifNotZero(file.summary().linesSkipped()),
@@ -86,9 +82,7 @@ final class ImportCalls {
         List<Key> keys = new ArrayList<>();
         ImportDifference.visitLacking(
                 plan, snapshot, question.keys(), stored -> keys.add(stored.key()) && keys.size() < LEFT_OVER_MAX);
-        return keys.isEmpty()
-                ? Optional.empty()
-                : Optional.of(keys.stream().map(KeyName::of).toList());
+        return Json.ifAny(keys.stream().map(KeyName::of));
     }
 
     private static Item item(Step<KeyValue> step, ValueReading values) {

@@ -39,9 +39,7 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
 
     /// @throws RefusedException at the first bad line, or when the file has too much
     static ImportFile read(Question question) {
-        List<String> columns = question.text("columns")
-                .map(names -> List.of(names.split(",", -1)))
-                .orElse(List.of());
+        List<String> columns = list(question, "columns");
         if (!columns.isEmpty() && columns.size() != 2) {
             throw FileProblem.of("TWO_COLUMNS", "columns names the column of keys and that of values, as in sku,price")
                     .malformed();
@@ -83,9 +81,7 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
                     .malformed();
         }
         int document = (int) question.number("document", 0, 0, Integer.MAX_VALUE);
-        List<String> profiles = question.text("profile")
-                .map(names -> List.of(names.split(",", -1)))
-                .orElse(List.of());
+        List<String> profiles = list(question, "profile");
         if (document > 0 && !profiles.isEmpty()) {
             throw FileProblem.of("DOCUMENT_OR_PROFILE", "give document or profile, not both")
                     .malformed();
@@ -103,13 +99,13 @@ record ImportFile(PairReader.Summary summary, List<Pair> pairs, long nowMillis) 
                 MEMORY_BYTES_MAX);
     }
 
+    private static List<String> list(Question question, String name) {
+        return question.text(name).map(names -> List.of(names.split(",", -1))).orElse(List.of());
+    }
+
     /// Returns something of each warning; empty if there are none.
     <T> Optional<List<T>> warnings(Function<FileProblem, T> part) {
-        return Optional.of(summary.warnings().stream()
-                        .map(FileProblem::of)
-                        .map(part)
-                        .toList())
-                .filter(all -> !all.isEmpty());
+        return Json.ifAny(summary.warnings().stream().map(FileProblem::of).map(part));
     }
 
     /// Keeps pairs as long as they fit into one revision. Confined to one thread.

@@ -6,12 +6,14 @@ import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
@@ -60,13 +62,9 @@ final class Json {
     /// @param content reads from behind the opening brace to the closing one
     static <T> T object(byte[] json, Function<JsonParser, T> content) {
         try (JsonParser parser = MAPPER.createParser(json)) {
-            if (parser.nextToken() != JsonToken.START_OBJECT) {
-                throw malformed("the body must be a JSON object");
-            }
+            refuseIf(parser.nextToken() != JsonToken.START_OBJECT, "the body must be a JSON object");
             T read = content.apply(parser);
-            if (parser.nextToken() != null) {
-                throw malformed("there is something after the JSON object");
-            }
+            refuseIf(parser.nextToken() != null, "there is something after the JSON object");
             return read;
         } catch (JacksonException e) {
             throw malformed("the body is not JSON: " + e.getOriginalMessage());
@@ -127,6 +125,16 @@ final class Json {
         return number == 0 ? Optional.empty() : Optional.of(number);
     }
 
+    /// Returns a field that a document has only if it is known. A negative number is not.
+    static Optional<Long> ifKnown(long number) {
+        return number < 0 ? Optional.empty() : Optional.of(number);
+    }
+
+    /// Returns a list that a document has only if there is something in it.
+    static <T> Optional<List<T>> ifAny(Stream<T> items) {
+        return Optional.of(items.toList()).filter(all -> !all.isEmpty());
+    }
+
     /// Returns a constant as documents write it.
     static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT);
@@ -140,5 +148,12 @@ final class Json {
     /// Returns the refusal of a question that cannot be read.
     static RefusedException malformed(String message) {
         return new RefusedException(Failure.of(ErrorReason.MESSAGE_MALFORMED, message));
+    }
+
+    /// Refuses a question as [#malformed] if something is wrong with it.
+    static void refuseIf(boolean isWrong, String message) {
+        if (isWrong) {
+            throw malformed(message);
+        }
     }
 }

@@ -32,7 +32,6 @@ import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.web.Visitor;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -62,7 +61,7 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
                     item.key().toString(),
                     Exclusion.term(item.key()),
                     item.isRestored(),
-                    item.action().name().toLowerCase(Locale.ROOT),
+                    Json.word(item.action()),
                     item.fields(),
                     item.notice().map(Note::of));
         }
@@ -166,7 +165,7 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
     }
 
     private RestorePlan undoOf(KubeStorage storage) {
-        String burst = storage.question().text("burst").orElseThrow(() -> Json.malformed("the burst is missing"));
+        String burst = storage.question().required("burst");
         Span.Edits edits = storage.question().flag("revert_secrets") ? Span.Edits.ALL : Span.Edits.USUAL;
         return translating(
                 storage,
@@ -183,7 +182,7 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
     }
 
     private Target followed(KubeStorage storage) {
-        Visitor caller = storage.question().request().visitor();
+        Visitor caller = storage.question().visitor();
         Target target = new EtcdObjects(
                 etcd.orElseThrow().open(caller.store().principal(), caller.origin(), storage.prefix()),
                 storage.prefix());
@@ -192,17 +191,12 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
     }
 
     private Restore restoreIn(KubeStorage storage) {
-        return new Restore(
-                storage,
-                writesBack(storage) ? followed(storage) : storage,
-                new Restore.Options(
-                        storage.question().flag("replace"),
-                        false,
-                        false,
-                        Exclusion.parse(
-                                storage,
-                                storage.question().text("exclude").stream().toList())),
-                Observer.SILENT);
+        Question question = storage.question();
+        Target target = writesBack(storage) ? followed(storage) : storage;
+        boolean replaces = question.flag("replace");
+        List<String> excluded = question.text("exclude").stream().toList();
+        Restore.Options options = new Restore.Options(replaces, false, false, Exclusion.parse(storage, excluded));
+        return new Restore(storage, target, options, Observer.SILENT);
     }
 
     private Plan shown(KubeStorage storage, ObjectKey key, RestorePlan plan) {
@@ -227,11 +221,11 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
         Question question = storage.question();
         if (CopyState.isLive(storage) && !writesBack(storage)) {
             etcd.ifPresent(it -> it.admit(question.store().principal()));
-            throw conflict(Reason.LIVE_COPY.sentence());
+            throw Json.conflict(Reason.LIVE_COPY.sentence());
         }
         RestorePlan plan = planner.get();
         if (question.has("plan") && !question.text("plan").equals(Optional.of(plan.fingerprint()))) {
-            throw conflict("the plan has changed meanwhile; nothing was done");
+            throw Json.conflict("the plan has changed meanwhile; nothing was done");
         }
         Restore.Result result = translating(storage, () -> restoreIn(storage).run(plan));
         return new Restored(
@@ -258,14 +252,10 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
                     : Optional.empty();
             String message = e.notice() + limit.map(it -> "; " + it).orElse("");
             throw switch (e.notice().reason()) {
-                case BEING_DELETED, OTHER_CLUSTER, IN_OUTAGE -> conflict(message);
+                case BEING_DELETED, OTHER_CLUSTER, IN_OUTAGE -> Json.conflict(message);
                 case TOO_MANY, FUTURE, BAD_EXCLUSION, UNKNOWN_KIND, AMBIGUOUS_KIND -> Json.malformed(message);
                 default -> new NotFoundException(message);
             };
         }
-    }
-
-    private static RefusedException conflict(String message) {
-        return new RefusedException(Failure.of(ErrorReason.CONFLICT, message));
     }
 }

@@ -5,6 +5,7 @@ import dev.longboat.kube.Change;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.ForgottenFolders;
 import dev.longboat.kube.Gaps;
+import dev.longboat.kube.Notice;
 import dev.longboat.kube.Observer;
 import dev.longboat.kube.Outages;
 import dev.longboat.kube.Reach;
@@ -12,8 +13,8 @@ import dev.longboat.kube.Storage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Tells what has happened in Kubernetes, in bursts. Safe for concurrent use.
@@ -53,11 +54,7 @@ record KubeChangesCall(KubeCalls kube) {
                 storage, () -> Burst.list(storage, reach.after(), storage.selection(), Observer.SILENT));
         List<Change> all =
                 bursts.stream().flatMap(burst -> burst.changes().stream()).toList();
-        Rows rows = Rows.main();
-        boolean _ = bursts.stream()
-                .limit(LISTED_MAX)
-                .map(burst -> shown(storage, burst, limit))
-                .allMatch(rows::add);
+        Rows rows = Rows.main(bursts.stream().limit(LISTED_MAX).map(burst -> shown(storage, burst, limit)));
         return new Changes(
                 true,
                 all.stream().filter(Change::isLoss).map(Change::key).distinct().count(),
@@ -66,16 +63,17 @@ record KubeChangesCall(KubeCalls kube) {
                         .count(),
                 bursts.size() - rows.size(),
                 rows,
-                KubeCalls.Note.list(Stream.concat(
-                        Stream.of(
-                                        reach.limit(),
-                                        CopyState.staleness(storage, now),
-                                        ForgottenFolders.at(storage, reach.after())
-                                                .notice())
-                                .flatMap(Optional::stream),
-                        Stream.concat(
-                                Gaps.of(storage).between(reach.after(), Long.MAX_VALUE).stream(),
-                                new Outages(storage).between(reach.after(), Long.MAX_VALUE).stream()))));
+                KubeCalls.Note.list(notices(storage, reach, now)));
+    }
+
+    private static Stream<Notice> notices(KubeStorage storage, Reach reach, Instant now) {
+        return Stream.of(
+                        reach.limit().stream(),
+                        CopyState.staleness(storage, now).stream(),
+                        ForgottenFolders.at(storage, reach.after()).notice().stream(),
+                        Gaps.of(storage).between(reach.after(), Long.MAX_VALUE).stream(),
+                        new Outages(storage).between(reach.after(), Long.MAX_VALUE).stream())
+                .flatMap(Function.identity());
     }
 
     private static ShownBurst shown(Storage storage, Burst burst, int limit) {
@@ -84,7 +82,7 @@ record KubeChangesCall(KubeCalls kube) {
                 .map(it -> new ShownChange(
                         storage.prefix() + it.key().key(),
                         it.key().toString(),
-                        word(it.type()),
+                        Json.word(it.type()),
                         it.revision(),
                         it.previousRevision(),
                         it.manager(),
@@ -93,14 +91,10 @@ record KubeChangesCall(KubeCalls kube) {
                 burst.id(),
                 burst.changes().getFirst().time().toEpochMilli(),
                 burst.counts().entrySet().stream()
-                        .map(each -> new Count(word(each.getKey()), each.getValue()))
+                        .map(each -> new Count(Json.word(each.getKey()), each.getValue()))
                         .toList(),
                 burst.canBeUndone(),
                 burst.changes().size() - changes.size(),
                 changes);
-    }
-
-    private static String word(Change.Type type) {
-        return type.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -11,11 +11,9 @@ import java.util.Optional;
 record LeftOut(List<Key> prefixes) {
     /// Returns those of a call that leaves them out only with `skip_forgotten`.
     static LeftOut ifAsked(Question question, long revision) {
-        return among(
-                question.keys(),
-                question.flag("skip_forgotten")
-                        ? question.store().prefixHorizons().forgottenAt(question.keys(), revision)
-                        : List.of());
+        KeyRange keys = question.keys();
+        boolean skips = question.flag("skip_forgotten");
+        return among(keys, skips ? question.store().prefixHorizons().forgottenAt(keys, revision) : List.of());
     }
 
     /// Returns those of a list, which leaves them out by itself.
@@ -31,8 +29,6 @@ record LeftOut(List<Key> prefixes) {
 
     /// Returns the field `left_out` of an answer.
     Optional<List<PrefixName>> shown() {
-        return Optional.of(
-                        prefixes.stream().map(it -> PrefixName.of(it.bytes())).toList())
-                .filter(all -> !all.isEmpty());
+        return Json.ifAny(prefixes.stream().map(it -> PrefixName.of(it.bytes())));
     }
 }

@@ -45,12 +45,10 @@ record LiveCopies(GuardedStore whole, WriteFilter filter, Optional<FollowedEtcd>
 
     /// Returns the copies that are not finished; empty if there are none.
     Optional<List<Shown>> shown() {
-        List<Shown> copies = records(whole, CopyStatus.CHECKPOINTS.toStringUtf8(), Order.ASCENDING, SHOWN_MAX).stream()
+        return Json.ifAny(records(whole, CopyStatus.CHECKPOINTS.toStringUtf8(), Order.ASCENDING, SHOWN_MAX).stream()
                 .filter(stored ->
                         Checkpoint.decode(stored).filter(it -> !it.isFinished()).isPresent())
-                .map(stored -> shown(stored.key()))
-                .toList();
-        return Optional.of(copies).filter(found -> !found.isEmpty());
+                .map(stored -> shown(stored.key())));
     }
 
     private Shown shown(ByteString checkpoint) {

@@ -6,6 +6,7 @@ import dev.longboat.api.DiffPage;
 import dev.longboat.api.DiffQuery;
 import dev.longboat.api.Difference;
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.LogEntry;
 import dev.longboat.api.LogPage;
 import dev.longboat.api.LogQuery;
@@ -68,12 +69,12 @@ final class LogCalls {
 
     static Object log(Question question) {
         int limit = (int) question.number("limit", CHANGES, 1, CHANGES_MAX);
-        LogQuery query = place(question, LOG_PLACE)
-                .map(place -> new LogQuery(
-                        question.keys(), Long.parseLong(place.group(1)), Long.parseLong(place.group(2)), limit))
-                .orElseGet(() -> new LogQuery(
-                        question.keys(), question.number("before", 0, 0, Long.MAX_VALUE), revision(question), limit));
-        LogPage page = question.store().log(query);
+        Optional<Matcher> place = place(question, LOG_PLACE);
+        KeyRange keys = question.keys();
+        long before = place.map(it -> Long.parseLong(it.group(1)))
+                .orElseGet(() -> question.number("before", 0, 0, Long.MAX_VALUE));
+        long revision = place.map(it -> Long.parseLong(it.group(2))).orElseGet(() -> revision(question));
+        LogPage page = question.store().log(new LogQuery(keys, before, revision, limit));
         return new Log(
                 page.entries().stream().map(Change::of).toList(),
                 page.next().map(next -> next.before() + "." + next.revision()));
@@ -86,9 +87,7 @@ final class LogCalls {
 
     private static Optional<Matcher> place(Question question, Pattern form) {
         Optional<Matcher> place = question.text("from").map(form::matcher);
-        if (place.isPresent() && !place.get().matches()) {
-            throw Json.malformed("from must be the next of the page before");
-        }
+        Json.refuseIf(place.isPresent() && !place.get().matches(), "from must be the next of the page before");
         return place;
     }
 
@@ -129,9 +128,8 @@ final class LogCalls {
                         .orElse(whole));
         List<Difference> found = page.differences();
         ValueReading values = ValueReading.whole();
-        Rows items = Rows.main();
-        boolean isWhole = found.stream().map(it -> Item.of(it, values)).allMatch(items::add);
-        Optional<Key> next = isWhole
+        Rows items = Rows.main(found.stream().map(it -> Item.of(it, values)));
+        Optional<Key> next = items.size() == found.size()
                 ? page.next().map(rest -> Key.of(rest.keys().first()))
                 : Optional.of(found.get(items.size()).key());
         return new Diff(page.revision(), items, next.map(key -> page.revision() + "." + Question.token(key)));
@@ -139,9 +137,9 @@ final class LogCalls {
 
     private static DiffQuery asked(Question question) {
         Optional<String> since = question.text("since");
-        if (since.isPresent() == question.has("change") || (since.isEmpty() && question.has("at"))) {
-            throw Json.malformed("give either change, or since and perhaps at");
-        }
+        Json.refuseIf(
+                since.isPresent() == question.has("change") || (since.isEmpty() && question.has("at")),
+                "give either change, or since and perhaps at");
         return since.isPresent()
                 ? DiffQuery.between(question.keys(), question.revision(since.get()), question.at())
                 : DiffQuery.ofChange(question.keys(), question.number("change", 0, 1, Long.MAX_VALUE));

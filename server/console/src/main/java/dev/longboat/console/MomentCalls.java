@@ -34,7 +34,7 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
             long newest,
             long oldest,
             Optional<List<ShownGap>> gaps,
-            Optional<ShownOutage> outage,
+            Optional<ShownGap> outage,
             Optional<List<LiveCopies.Shown>> copies,
             Optional<List<Horizon>> horizons) {}
 
@@ -44,11 +44,9 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
     private record Horizon(@JsonUnwrapped PrefixName name, Optional<Long> ageMs, long oldest) {}
 
     private static Optional<List<Horizon>> horizons(GuardedStore store) {
-        List<Horizon> all = store.prefixHorizons().all().stream()
+        return Json.ifAny(store.prefixHorizons().all().stream()
                 .map(it -> new Horizon(
-                        PrefixName.of(it.prefix().bytes()), it.age().map(Duration::toMillis), it.oldestRevision()))
-                .toList();
-        return all.isEmpty() ? Optional.empty() : Optional.of(all);
+                        PrefixName.of(it.prefix().bytes()), it.age().map(Duration::toMillis), it.oldestRevision())));
     }
 
     Object moment(Question question) {
@@ -73,7 +71,7 @@ record MomentCalls(CommitTimes times, GuardedStore whole, LiveCopies copies) {
                 newest,
                 store.oldestRevision(),
                 ShownGap.all(whole),
-                ShownOutage.of(question, whole),
+                ShownGap.outage(question, whole),
                 copies.shown(),
                 horizons(store));
     }

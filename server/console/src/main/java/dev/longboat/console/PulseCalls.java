@@ -41,11 +41,7 @@ record PulseCalls(CallResources resources) {
     Answer pulse(Question question) {
         question.store().requireReadingAll();
         if (question.request().header("accept").orElse("").contains("text/event-stream")) {
-            long told = question.request()
-                    .header("last-event-id")
-                    .filter(id -> !id.isEmpty())
-                    .map(PulseCalls::millis)
-                    .orElseGet(this::newestMillis);
+            long told = question.lastEventId().map(PulseCalls::millis).orElseGet(this::newestMillis);
             return new Answer.Events(sink -> follow(question, told, sink));
         }
         return Answers.document(

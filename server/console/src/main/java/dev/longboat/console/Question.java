@@ -11,6 +11,7 @@ import dev.longboat.api.Note;
 import dev.longboat.api.PointInTime;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.internal.Utf8;
+import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.Format;
@@ -18,6 +19,7 @@ import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.survey.Survey;
 import dev.longboat.text.Durations;
 import dev.longboat.web.Request;
+import dev.longboat.web.Visitor;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -28,7 +30,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /// What a caller asks the API for. Immutable.
 ///
@@ -38,178 +40,84 @@ record Question(Request request, Map<String, String> parameters) {
 
     private static final String BASE64 = "_base64";
     private static final int MANY_FOLDERS = 20;
-    private static final List<String> IMPORT = List.of(
-            "prefix",
-            "prefix_base64",
-            "name",
-            "format",
-            "columns",
-            "encoding",
-            "document",
-            "profile",
-            "last_wins",
-            "lists",
-            "allow_partial",
-            "without_ttl",
-            "replace");
-    private static final List<String> EXPORT = List.of(
-            "prefix",
-            "prefix_base64",
-            "at",
-            "format",
-            "strip_prefix",
-            "as_text",
-            "typed",
-            "without_ttl",
-            "skip_forgotten");
 
     /// The fields of each call that has a JSON body.
-    static final Map<String, List<String>> FIELDS = Map.ofEntries(
-            Map.entry("PUT /value", noted("key", "key_base64", "value", "value_base64", "lease", "ttl", "if_revision")),
-            Map.entry("DELETE /value", noted("key", "key_base64", "if_revision")),
-            Map.entry("DELETE /folder", noted("prefix", "prefix_base64", "all")),
-            Map.entry("DELETE /log/message", List.of("change")),
-            Map.entry(
-                    "POST /revert",
-                    noted(
-                            "key",
-                            "key_base64",
-                            "prefix",
-                            "prefix_base64",
-                            "all",
-                            "at",
-                            "keep_newer",
-                            "skip_forgotten",
-                            "unchanged_since")),
-            Map.entry(
-                    "POST /undo",
-                    noted(
-                            "change",
-                            "revision",
-                            "revisions",
-                            "skip_conflicts",
-                            "skip_forgotten",
-                            "prefix",
-                            "prefix_base64")),
-            Map.entry(
-                    "POST /etcd/revert",
-                    List.of(
-                            "plan",
-                            "revisions",
-                            "skip_conflicts",
-                            "at",
-                            "key",
-                            "key_base64",
-                            "prefix",
-                            "prefix_base64",
-                            "all",
-                            "keep_newer",
-                            "skip_forgotten")),
-            Map.entry("POST /kube/restore", List.of("key", "at", "replace", "exclude", "plan")),
-            Map.entry(
-                    "POST /kube/undo",
-                    List.of("burst", "namespace", "etcd_prefix", "replace", "exclude", "revert_secrets", "plan")),
-            Map.entry("POST /transaction", noted("if", "then", "else")),
-            Map.entry("POST /lease", List.of("ttl")),
-            Map.entry("POST /lease/renew", List.of("lease")),
-            Map.entry("DELETE /lease", List.of("lease")),
-            Map.entry("POST /cluster/leader", List.of("node")),
-            Map.entry("POST /conflicts/bring-back", noted("key", "key_base64", "site", "ordinal", "stamp_ms")),
-            Map.entry("POST /session", List.of("name", "password")),
-            Map.entry("POST /access/user", List.of("name", "password", "roles")),
-            Map.entry("PUT /access/user", List.of("name", "password", "roles", "if_roles")),
-            Map.entry("DELETE /access/user", List.of("name")),
-            Map.entry("POST /access/role", List.of("name", "ranges")),
-            Map.entry("PUT /access/role", List.of("name", "ranges", "if_ranges")),
-            Map.entry("DELETE /access/role", List.of("name")),
-            Map.entry("POST /access/token", List.of("user", "note", "ttl")),
-            Map.entry("DELETE /access/token", List.of("id")));
+    static final Map<String, List<String>> FIELDS = table("""
+            PUT /value: key key_base64 value value_base64 lease ttl if_revision message on_behalf_of
+            DELETE /value: key key_base64 if_revision message on_behalf_of
+            DELETE /folder: prefix prefix_base64 all message on_behalf_of
+            DELETE /log/message: change
+            POST /revert: key key_base64 prefix prefix_base64 all at keep_newer skip_forgotten unchanged_since message \
+                on_behalf_of
+            POST /undo: change revision revisions skip_conflicts skip_forgotten prefix prefix_base64 message \
+                on_behalf_of
+            POST /etcd/revert: plan revisions skip_conflicts at key key_base64 prefix prefix_base64 all keep_newer \
+                skip_forgotten
+            POST /kube/restore: key at replace exclude plan
+            POST /kube/undo: burst namespace etcd_prefix replace exclude revert_secrets plan
+            POST /transaction: if then else message on_behalf_of
+            POST /lease: ttl
+            POST /lease/renew: lease
+            DELETE /lease: lease
+            POST /cluster/leader: node
+            POST /conflicts/bring-back: key key_base64 site ordinal stamp_ms message on_behalf_of
+            POST /session: name password
+            POST /access/user: name password roles
+            PUT /access/user: name password roles if_roles
+            DELETE /access/user: name
+            POST /access/role: name ranges
+            PUT /access/role: name ranges if_ranges
+            DELETE /access/role: name
+            POST /access/token: user note ttl
+            DELETE /access/token: id
+            """);
 
     /// The parameters in the address of each call that reads, or whose body is a value or a file.
-    static final Map<String, List<String>> QUERIES = Map.ofEntries(
-            Map.entry("GET /moment", List.of("at", "step", "key", "key_base64", "prefix", "prefix_base64")),
-            Map.entry(
-                    "GET /timeline",
-                    List.of("from_ms", "to_ms", "parts", "key", "key_base64", "prefix", "prefix_base64")),
-            Map.entry("GET /moment/parse", List.of("text", "zone")),
-            Map.entry("GET /large-changes", List.of("limit")),
-            Map.entry("GET /tree", List.of("at", "open", "seen_from", "seen_to", "deleted", "exact")),
-            Map.entry(
-                    "GET /entries",
-                    List.of(
-                            "prefix",
-                            "prefix_base64",
-                            "at",
-                            "search",
-                            "ignore_case",
-                            "in_values",
-                            "deleted",
-                            "differs",
-                            "from",
-                            "exact")),
-            Map.entry("GET /value", List.of("key", "key_base64", "at")),
-            Map.entry("GET /value/raw", List.of("key", "key_base64", "at")),
-            Map.entry("PUT /value/raw", noted("key", "key_base64", "lease", "ttl", "if_revision")),
-            Map.entry("DELETE /value/raw", noted("key", "key_base64", "if_revision")),
-            Map.entry(
-                    "POST /import",
-                    Stream.concat(IMPORT.stream(), noted("yes", "all", "unchanged_since").stream())
-                            .toList()),
-            Map.entry("POST /import/preview", IMPORT),
-            Map.entry("GET /export", EXPORT),
-            Map.entry("GET /export/preview", EXPORT),
-            Map.entry(
-                    "GET /log",
-                    List.of("key", "key_base64", "prefix", "prefix_base64", "at", "before", "from", "limit")),
-            Map.entry("GET /log/last", List.of("key", "key_base64", "prefix", "prefix_base64", "at")),
-            Map.entry(
-                    "GET /diff",
-                    List.of("key", "key_base64", "prefix", "prefix_base64", "change", "since", "at", "from", "limit")),
-            Map.entry("GET /history", List.of("key", "key_base64", "at", "before", "limit")),
-            Map.entry(
-                    "GET /revert",
-                    List.of("key", "key_base64", "prefix", "prefix_base64", "at", "keep_newer", "skip_forgotten")),
-            Map.entry("GET /undo", List.of("revisions", "skip_forgotten", "prefix", "prefix_base64")),
-            Map.entry(
-                    "GET /etcd/revert",
-                    List.of(
-                            "revisions",
-                            "skip_conflicts",
-                            "at",
-                            "key",
-                            "key_base64",
-                            "prefix",
-                            "prefix_base64",
-                            "keep_newer",
-                            "skip_forgotten")),
-            Map.entry("GET /kube/object", List.of("key", "revision", "against", "secrets")),
-            Map.entry("GET /kube/restore", List.of("key", "at", "replace", "exclude")),
-            Map.entry("GET /kube/changes", List.of("since", "namespace", "etcd_prefix", "limit")),
-            Map.entry(
-                    "GET /kube/undo",
-                    List.of("burst", "namespace", "etcd_prefix", "replace", "exclude", "revert_secrets")),
-            Map.entry("GET /conflicts", List.of("key", "key_base64", "prefix", "prefix_base64")),
-            Map.entry("GET /status", List.of("at", "exact")),
-            Map.entry("GET /slow", List.of("over_ms")),
-            Map.entry("GET /audit", List.of("at", "before", "by", "action", "search")),
-            Map.entry(
-                    "GET /watch",
-                    List.of(
-                            "key",
-                            "key_base64",
-                            "prefix",
-                            "prefix_base64",
-                            "from_revision",
-                            "recent",
-                            "skip_forgotten")));
+    static final Map<String, List<String>> QUERIES = table("""
+            GET /moment: at step key key_base64 prefix prefix_base64
+            GET /timeline: from_ms to_ms parts key key_base64 prefix prefix_base64
+            GET /moment/parse: text zone
+            GET /large-changes: limit
+            GET /tree: at open seen_from seen_to deleted exact
+            GET /entries: prefix prefix_base64 at search ignore_case in_values deleted differs from exact
+            GET /value: key key_base64 at
+            GET /value/raw: key key_base64 at
+            PUT /value/raw: key key_base64 lease ttl if_revision message on_behalf_of
+            DELETE /value/raw: key key_base64 if_revision message on_behalf_of
+            POST /import: prefix prefix_base64 name format columns encoding document profile last_wins lists \
+                allow_partial without_ttl replace yes all unchanged_since message on_behalf_of
+            POST /import/preview: prefix prefix_base64 name format columns encoding document profile last_wins lists \
+                allow_partial without_ttl replace
+            GET /export: prefix prefix_base64 at format strip_prefix as_text typed without_ttl skip_forgotten
+            GET /export/preview: prefix prefix_base64 at format strip_prefix as_text typed without_ttl skip_forgotten
+            GET /log: key key_base64 prefix prefix_base64 at before from limit
+            GET /log/last: key key_base64 prefix prefix_base64 at
+            GET /diff: key key_base64 prefix prefix_base64 change since at from limit
+            GET /history: key key_base64 at before limit
+            GET /revert: key key_base64 prefix prefix_base64 at keep_newer skip_forgotten
+            GET /undo: revisions skip_forgotten prefix prefix_base64
+            GET /etcd/revert: revisions skip_conflicts at key key_base64 prefix prefix_base64 keep_newer \
+                skip_forgotten
+            GET /kube/object: key revision against secrets
+            GET /kube/restore: key at replace exclude
+            GET /kube/changes: since namespace etcd_prefix limit
+            GET /kube/undo: burst namespace etcd_prefix replace exclude revert_secrets
+            GET /conflicts: key key_base64 prefix prefix_base64
+            GET /status: at exact
+            GET /slow: over_ms
+            GET /audit: at before by action search
+            GET /watch: key key_base64 prefix prefix_base64 from_revision recent skip_forgotten
+            """);
 
-    /// Returns the fields of a write, and those of its [#note].
-    private static List<String> noted(String... fields) {
-        return Stream.concat(Stream.of(fields), NOTE.stream()).toList();
+    /// Reads a line for each route. The names keep their order, in which a refusal lists them.
+    private static Map<String, List<String>> table(String text) {
+        return text.lines()
+                .map(line -> line.split(": ", 2))
+                .collect(Collectors.toUnmodifiableMap(row -> row[0], row -> List.of(row[1].split(" +"))));
     }
 
     static Question of(Request request) {
-        String route = request.method() + " " + request.path();
+        String route = request.route();
         boolean isRead = request.method().equals("GET");
         Preconditions.refuseOthers(route, request);
         boolean isInAddress = isRead || QUERIES.containsKey(route);
@@ -229,9 +137,9 @@ record Question(Request request, Map<String, String> parameters) {
 
     /// Refuses what `curl -F` sends, whose boundaries and headers would be stored with the file.
     private static void checkIsNoForm(Request request) {
-        if (request.header("content-type").orElse("").startsWith("multipart/form-data")) {
-            throw Json.malformed("the body must be the file itself, not a form; with curl, use --data-binary @FILE");
-        }
+        Json.refuseIf(
+                request.header("content-type").orElse("").startsWith("multipart/form-data"),
+                "the body must be the file itself, not a form; with curl, use --data-binary @FILE");
     }
 
     /// Refuses a parameter that would have no effect. It may be a misspelled condition or moment,
@@ -245,17 +153,21 @@ record Question(Request request, Map<String, String> parameters) {
                 throw Json.malformed("give " + name + " or " + name + BASE64 + ", not both");
             }
         }
-        if (has("at") && text("at").isEmpty()) {
-            throw Json.malformed("at is empty; name a revision or a time, or leave it out");
-        }
-        if (bytes("prefix").isPresent() && bytes("key").isPresent()) {
-            throw Json.malformed("name a key or a prefix, not both");
-        }
+        Json.refuseIf(isEmpty("at"), "at is empty; name a revision or a time, or leave it out");
+        Json.refuseIf(bytes("prefix").isPresent() && bytes("key").isPresent(), "name a key or a prefix, not both");
     }
 
     /// Returns this question with the rights that its caller has now.
     Question renewed() {
         return new Question(request.renewed(), parameters);
+    }
+
+    Visitor visitor() {
+        return request.visitor();
+    }
+
+    ConnectionBudget budget() {
+        return request.visitor().connectionBudget();
     }
 
     /// The store as the caller may use it. What is written through it carries the [#note].
@@ -277,8 +189,7 @@ record Question(Request request, Map<String, String> parameters) {
 
     /// Like [#commit], without the wait.
     CompletableFuture<Commit> commitAsync(Transaction transaction) {
-        return store().commitAsync(
-                        transaction, request.visitor().connectionBudget().caller());
+        return store().commitAsync(transaction, budget().caller());
     }
 
     /// Whether very many rows may have to be read for the answer: for exact counts, for the way to
@@ -302,9 +213,24 @@ record Question(Request request, Map<String, String> parameters) {
         return parameters.containsKey(name);
     }
 
+    /// Returns the id behind which a stream goes on; empty if it begins anew.
+    Optional<String> lastEventId() {
+        return request.header("last-event-id").filter(id -> !id.isEmpty());
+    }
+
     /// Returns a text; empty if it is missing or has no characters.
     Optional<String> text(String name) {
         return Optional.ofNullable(parameters.get(name)).filter(text -> !text.isEmpty());
+    }
+
+    /// Returns a text that must be there.
+    String required(String name) {
+        return text(name).orElseThrow(() -> Json.malformed("the " + name + " is missing"));
+    }
+
+    /// Whether a parameter is given without characters, although the caller has meant some.
+    boolean isEmpty(String name) {
+        return has(name) && text(name).isEmpty();
     }
 
     /// Returns a flag: `1` or `true` sets it, and without text it is not set.
@@ -319,7 +245,7 @@ record Question(Request request, Map<String, String> parameters) {
     /// Returns the revision on which a change depends. An empty text is refused, because the caller
     /// has meant to name one.
     OptionalLong condition(String name) {
-        if (has(name) && text(name).isEmpty()) {
+        if (isEmpty(name)) {
             throw Json.malformed(name + " is empty; give a revision, or leave it out");
         }
         return has(name) ? OptionalLong.of(number(name, 0, 0, Long.MAX_VALUE)) : OptionalLong.empty();
@@ -424,9 +350,9 @@ record Question(Request request, Map<String, String> parameters) {
 
     /// Refuses an empty prefix where a missing one stands for all keys of some revisions.
     void requireNoEmptyPrefix() {
-        if (bytes("prefix").isPresent() && prefix().length == 0) {
-            throw Json.malformed("the prefix is empty; to mean every key of these revisions, leave it out");
-        }
+        Json.refuseIf(
+                bytes("prefix").isPresent() && prefix().length == 0,
+                "the prefix is empty; to mean every key of these revisions, leave it out");
     }
 
     /// Returns where a page begins; empty for the first page.
@@ -469,12 +395,8 @@ record Question(Request request, Map<String, String> parameters) {
         try {
             return Instant.parse(text);
         } catch (DateTimeException _) {
-            throw malformedMoment();
+            throw Json.malformed("at must be a revision such as r48210, or a time such as 2026-12-16T14:03:00Z");
         }
-    }
-
-    private static RuntimeException malformedMoment() {
-        return Json.malformed("at must be a revision such as r48210, or a time such as 2026-12-16T14:03:00Z");
     }
 
     /// Looks at the store as it was at that revision, and counts exactly if that is asked for. May
@@ -487,9 +409,7 @@ record Question(Request request, Map<String, String> parameters) {
     long revision(String at) {
         if (at.startsWith("r")) {
             long revision = number("at", at.substring(1));
-            if (revision < 1) {
-                throw Json.malformed("at names a revision from r1 on");
-            }
+            Json.refuseIf(revision < 1, "at names a revision from r1 on");
             return revision;
         }
         return store().findRevision(time(at)).revision();

@@ -27,65 +27,67 @@ record RevertCalls(CommitTimes times) {
     /// @param revision the revision to which it goes back
     /// @param atRevision the revision at which the keys were read. With it as `unchanged_since`, a
     ///     revert does exactly this, or nothing
-    /// @param created how many keys would exist again
-    /// @param changed how many keys would have another value again
-    /// @param deleted how many keys would be deleted
-    /// @param unknown how many keys would be left alone
-    /// @param unknownKeys the first of these keys
     /// @param items the first of the keys that would change
     private record Plan(
             long revision,
             long atRevision,
             Optional<Long> stampMs,
+            @JsonUnwrapped Counts counts,
+            Rows items,
+            Optional<List<PrefixName>> leftOut) {}
+
+    /// How many keys a revert changes, or would change.
+    ///
+    /// @param created how many keys exist again
+    /// @param changed how many keys have another value again
+    /// @param unknown how many keys are left alone
+    /// @param unknownKeys the first of these keys
+    private record Counts(
             long created,
             long changed,
             long deleted,
             long unknown,
             Rows unknownKeys,
-            Optional<ShownLeftAlone> leftAlone,
-            Rows items,
-            Optional<List<PrefixName>> leftOut) {}
+            Optional<ShownLeftAlone> leftAlone) {
+        static Counts of(Reverted it) {
+            return new Counts(
+                    it.created(),
+                    it.changed(),
+                    it.deleted(),
+                    it.unknown(),
+                    Rows.names(it.unknownKeys()),
+                    ShownLeftAlone.of(it.leftAlone()));
+        }
+    }
 
     /// A key that would change.
     ///
     /// @param kind `created`, `changed` or `deleted`
-    record Item(@JsonUnwrapped KeyName name, String kind, Optional<ShownEvent> now, Optional<ShownEvent> after) {}
+    private record Item(
+            @JsonUnwrapped KeyName name, String kind, Optional<ShownEvent> now, Optional<ShownEvent> after) {}
 
     Object plan(Question question) {
         Revert revert = wish(question);
         LeftOut out = LeftOut.ifAsked(question, revert.revision());
         RevertPreview preview = Previews.ofRevert(question.store(), revert.without(out.prefixes()), ITEMS_MAX);
         Reverted counts = preview.counts();
-        ValueReading values = ValueReading.whole();
-        Rows items = Rows.main();
-        boolean _ = preview.items().stream().map(item -> item(item, values)).allMatch(items::add);
-        return new Plan(
-                revert.revision(),
-                counts.revision(),
-                times.of(question.store(), revert.revision()),
-                counts.created(),
-                counts.changed(),
-                counts.deleted(),
-                counts.unknown(),
-                Rows.names(counts.unknownKeys()),
-                ShownLeftAlone.of(counts.leftAlone()),
-                items,
-                out.shown());
+        Rows items = items(preview.items().stream());
+        Optional<Long> stampMs = times.of(question.store(), revert.revision());
+        return new Plan(revert.revision(), counts.revision(), stampMs, Counts.of(counts), items, out.shown());
     }
 
-    static Item item(RevertPreview.Item item, ValueReading values) {
-        return new Item(
+    static Rows items(Stream<RevertPreview.Item> items) {
+        ValueReading values = ValueReading.whole();
+        return Rows.main(items.map(item -> new Item(
                 KeyName.of(item.key()),
                 item.now().isEmpty() ? "created" : item.after().isEmpty() ? "deleted" : "changed",
                 item.now().map(pair -> ShownEvent.of(pair, values::read)),
-                item.after().map(pair -> ShownEvent.of(pair, values::read)));
+                item.after().map(pair -> ShownEvent.of(pair, values::read)))));
     }
 
     static Revert wish(Question question) {
         long revision = question.exactAt();
-        if (revision == 0) {
-            throw Json.malformed("at is missing: say to which moment the keys are to go back");
-        }
+        Json.refuseIf(revision == 0, "at is missing: say to which moment the keys are to go back");
         long seen = question.condition("unchanged_since").orElse(0);
         return new Revert(question.keys(), revision, question.flag("keep_newer"), seen);
     }
@@ -100,12 +102,7 @@ record RevertCalls(CommitTimes times) {
             Optional<Long> change,
             Optional<Long> revision,
             long keys,
-            long created,
-            long changed,
-            long deleted,
-            long unknown,
-            Rows unknownKeys,
-            Optional<ShownLeftAlone> leftAlone,
+            @JsonUnwrapped Counts counts,
             Optional<List<PrefixName>> leftOut) {}
 
     static Object revert(Question question) {
@@ -113,17 +110,8 @@ record RevertCalls(CommitTimes times) {
         Revert revert = wish(question);
         LeftOut out = LeftOut.ifAsked(question, revert.revision());
         Reverted reverted = question.store().revert(revert.without(out.prefixes()));
-        return new Done(
-                number(question, reverted.change(), reverted.revision()),
-                Json.ifNotZero(reverted.revision()),
-                reverted.keys(),
-                reverted.created(),
-                reverted.changed(),
-                reverted.deleted(),
-                reverted.unknown(),
-                Rows.names(reverted.unknownKeys()),
-                ShownLeftAlone.of(reverted.leftAlone()),
-                out.shown());
+        Optional<Long> change = number(question, reverted.change(), reverted.revision());
+        return new Done(change, Json.ifNotZero(reverted.revision()), reverted.keys(), Counts.of(reverted), out.shown());
     }
 
     /// Returns the number that takes all of a change back. While a cluster has an older node,
@@ -182,9 +170,7 @@ record RevertCalls(CommitTimes times) {
         LeftOut out = LeftOut.ifAsked(question, revisions.first() - 1);
         UndoPreview preview = Previews.ofUndo(
                 question.store(), Undo.of(revisions).within(question.keys()).without(out.prefixes()), ITEMS_MAX);
-        ValueReading values = ValueReading.whole();
-        Rows items = Rows.main();
-        boolean _ = preview.items().stream().map(item -> item(item, values)).allMatch(items::add);
+        Rows items = items(preview.items().stream());
         Undone counts = preview.counts();
         return new UndoPlan(
                 counts.keys(),

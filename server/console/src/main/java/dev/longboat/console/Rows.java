@@ -32,6 +32,11 @@ final class Rows {
         return new Rows(BYTES_MAX);
     }
 
+    /// Returns the main list of an answer, or its first rows if they are too long.
+    static Rows main(Stream<?> rows) {
+        return first(rows, BYTES_MAX);
+    }
+
     /// Returns the names of some keys, or of the first ones if they are too long.
     static Rows names(List<Key> keys) {
         return beside(keys.stream().map(KeyName::of));

@@ -134,8 +134,8 @@ record ServerCalls(
         Optional<Measurement.Measured> measured = measurement.newest();
         return new Disk(
                 space.usedBytes(),
-                StorageCalls.free(space),
-                space.quotaBytes() == 0 ? Optional.empty() : Optional.of(space.quotaBytes()),
+                Json.ifKnown(space.freeBytes()),
+                Json.ifNotZero(space.quotaBytes()),
                 measured.map(Measurement.Measured::liveBytes),
                 measured.map(Measurement.Measured::historyBytes),
                 measured.map(Measurement.Measured::garbageBytes));

@@ -4,12 +4,10 @@ import dev.longboat.access.Access;
 import dev.longboat.access.Authorization;
 import dev.longboat.access.CreatedToken;
 import dev.longboat.access.Identity;
-import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.access.Right;
 import dev.longboat.access.UnauthenticatedException;
 import dev.longboat.web.Answer;
-import dev.longboat.web.Visitor;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,15 +53,12 @@ record SessionCalls(Access access) {
     }
 
     Answer login(Question question) {
-        Visitor visitor = question.request().visitor();
-        CreatedToken created = login(
-                question.text("name").orElse(""),
-                question.text("password").orElse(""),
-                visitor.origin(),
-                shown(question));
+        CreatedToken created = awaitToken(question);
         Principal principal =
                 access.by(Authorization.of("Bearer " + created.token())).principal();
-        return Answers.document(session(principal), cookie(visitor.cookie().with(created.token())));
+        return Answers.document(
+                session(principal),
+                Map.of("Set-Cookie", question.visitor().cookie().with(created.token())));
     }
 
     /// Returns a call that changes something. If the login that the browser remembers has ended,
@@ -86,18 +81,20 @@ record SessionCalls(Access access) {
     /// Returns the login that the browser remembers, which may have ended.
     private static Optional<Authorization> shown(Question question) {
         String cookies = question.request().header("cookie").orElse("");
-        return question.request().visitor().cookie().login(cookies);
+        return question.visitor().cookie().login(cookies);
     }
 
     /// Logs in. After wrong passwords the next ones are not looked at for a while, so this waits
     /// and tries again.
     ///
-    /// @param before an earlier login. Whoever shows one does not wait for strangers
-    private CreatedToken login(String user, String password, Origin from, Optional<Authorization> before) {
+    /// Whoever shows an earlier login does not wait for strangers.
+    private CreatedToken awaitToken(Question question) {
+        String user = question.text("name").orElse("");
+        String password = question.text("password").orElse("");
         long waited = 0;
         while (true) {
             try {
-                return access.login(user, password, 0, from, before);
+                return access.login(user, password, 0, question.visitor().origin(), shown(question));
             } catch (UnauthenticatedException e) {
                 long wait = e.waitMillis();
                 waited += wait;
@@ -125,10 +122,7 @@ record SessionCalls(Access access) {
         shown(question).ifPresent(login -> access.logout(question.store().principal(), login));
         Principal nobody = access.lastKnown().withoutCredentials().principal();
         return Answers.document(
-                session(nobody), cookie(question.request().visitor().cookie().cleared()));
-    }
-
-    private static Map<String, String> cookie(String setting) {
-        return Map.of("Set-Cookie", setting);
+                session(nobody),
+                Map.of("Set-Cookie", question.visitor().cookie().cleared()));
     }
 }

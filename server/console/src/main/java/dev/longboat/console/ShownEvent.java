@@ -59,7 +59,7 @@ record ShownEvent(
                 version.ordinal(),
                 version.stampMs(),
                 Json.ifText(version.author()),
-                version.lease() == 0 ? Optional.empty() : Optional.of(version.lease()),
+                Json.ifNotZero(version.lease()),
                 Optional.of(version.valueBytes()),
                 values.apply(pair),
                 Optional.empty());

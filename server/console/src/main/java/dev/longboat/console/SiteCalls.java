@@ -48,21 +48,21 @@ final class SiteCalls {
     /// Returns how the site is; empty if the store belongs to no site. Without `--site`, a site is
     /// cut off. May block on disk.
     static Optional<Here> site(Sites sites) {
-        return Optional.of(sites.status())
-                .filter(status -> !status.getName().isEmpty())
-                .map(status -> new Here(
-                        status.getName(),
-                        Json.word(
-                                status.getHealth() == SiteStatus.Health.NO_SITE
-                                        ? SiteStatus.Health.CUT_OFF
-                                        : status.getHealth()),
-                        status.getVerdict(),
-                        status.getBroker(),
-                        status.getConflicts(),
-                        status.getSitesList().stream().map(SiteCalls::other).toList(),
-                        status.getStrangersList().stream()
-                                .map(it -> new Stranger(Json.ifText(it.getName()), it.getWhy()))
-                                .toList()));
+        SiteStatus status = sites.status();
+        if (status.getName().isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isStarted = status.getHealth() != SiteStatus.Health.NO_SITE;
+        return Optional.of(new Here(
+                status.getName(),
+                Json.word(isStarted ? status.getHealth() : SiteStatus.Health.CUT_OFF),
+                status.getVerdict(),
+                status.getBroker(),
+                status.getConflicts(),
+                status.getSitesList().stream().map(SiteCalls::other).toList(),
+                status.getStrangersList().stream()
+                        .map(it -> new Stranger(Json.ifText(it.getName()), it.getWhy()))
+                        .toList()));
     }
 
     private static Other other(OtherSite site) {
@@ -70,8 +70,8 @@ final class SiteCalls {
                 site.getName(),
                 Json.word(site.getState()),
                 site.getWaiting(),
-                Optional.of(site.getBehind()).filter(count -> count >= 0),
-                Optional.of(site.getSilentMs()).filter(millis -> millis >= 0),
+                Json.ifKnown(site.getBehind()),
+                Json.ifKnown(site.getSilentMs()),
                 site.getShareList());
     }
 
@@ -119,7 +119,7 @@ final class SiteCalls {
     static Object bringBack(Question question) {
         BringBackRequest request = BringBackRequest.newBuilder()
                 .setKey(ByteString.copyFrom(question.key().bytes()))
-                .setSite(question.text("site").orElseThrow(() -> Json.malformed("the site is missing")))
+                .setSite(question.required("site"))
                 .setOrdinal(question.number("ordinal", 0, 0, Long.MAX_VALUE))
                 .build();
         OptionalLong stampMs = question.text("stamp_ms").isEmpty()

@@ -3,7 +3,6 @@ package dev.longboat.console;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.api.FileUse;
-import dev.longboat.api.SpaceStatistics;
 import dev.longboat.api.StoreStatistics;
 import dev.longboat.calls.Measurement;
 import dev.longboat.engine.internal.shared.RuleWait;
@@ -65,17 +64,16 @@ record StorageCalls(Measurement measurement, GuardedStore whole) {
         Optional<Measurement.Measured> measured = measurement.newest();
         List<FileUse> files = measured.map(Measurement.Measured::files).orElse(List.of());
         return new Storage(
-                measured.isPresent() ? Optional.empty() : Optional.of(true),
+                Json.ifTrue(measured.isEmpty()),
                 measured.map(Measurement.Measured::millis),
                 figures.space().usedBytes(),
-                free(figures.space()),
+                Json.ifKnown(figures.space().freeBytes()),
                 Json.ifNotZero(figures.space().quotaBytes()),
                 figures.journalBytes(),
                 figures.tableBytes(),
                 files(files, true),
                 files(files, false),
-                Optional.of(whole.space().ruleWaits().stream().map(Wait::of).toList())
-                        .filter(all -> !all.isEmpty()));
+                Json.ifAny(whole.space().ruleWaits().stream().map(Wait::of)));
     }
 
     private static List<File> files(List<FileUse> files, boolean areSegments) {
@@ -83,10 +81,5 @@ record StorageCalls(Measurement measurement, GuardedStore whole) {
                 .filter(file -> file.name().startsWith(JOURNAL) == areSegments)
                 .map(File::of)
                 .toList();
-    }
-
-    /// Returns how much a disk still takes; empty if it cannot tell.
-    static Optional<Long> free(SpaceStatistics space) {
-        return space.freeBytes() < 0 ? Optional.empty() : Optional.of(space.freeBytes());
     }
 }

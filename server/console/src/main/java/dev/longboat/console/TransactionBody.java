@@ -116,9 +116,9 @@ final class TransactionBody {
         item.condition("revision").ifPresent(revision -> found.add(key.revision(relation(item), revision)));
         item.condition("version").ifPresent(version -> found.add(key.version(relation(item), version)));
         item.bytes("value").ifPresent(value -> found.add(key.value(relation(item), value)));
-        if (found.size() != 1 || (item.has("exists") && item.has("is"))) {
-            throw Json.malformed("a condition has one of exists, revision, version and value; exists takes no is");
-        }
+        Json.refuseIf(
+                found.size() != 1 || (item.has("exists") && item.has("is")),
+                "a condition has one of exists, revision, version and value; exists takes no is");
         return found.getFirst();
     }
 
@@ -140,9 +140,7 @@ final class TransactionBody {
             }
             case "increment" -> {
                 item.checkNothingIsIgnored("an increment", INCREMENT);
-                if (item.has("by") && item.text("by").isEmpty()) {
-                    throw Json.malformed("by is empty; give a number, or leave it out to add 1");
-                }
+                Json.refuseIf(item.isEmpty("by"), "by is empty; give a number, or leave it out to add 1");
                 yield new Operation.Increment(item.key(), item.number("by", 1, Long.MIN_VALUE, Long.MAX_VALUE));
             }
             case "delete" -> {

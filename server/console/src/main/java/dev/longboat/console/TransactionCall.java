@@ -9,7 +9,6 @@ import dev.longboat.api.Transaction;
 import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.web.Turns;
-import dev.longboat.web.Visitor;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
@@ -42,8 +41,8 @@ final class TransactionCall {
             long valueBytes,
             @JsonUnwrapped ShownValue content) {
         static Found of(KeyVersion version, ShownValue content) {
-            return new Found(
-                    true, version.revision(), version.version(), leaseOf(version), version.valueBytes(), content);
+            Optional<Long> lease = Json.ifNotZero(version.lease());
+            return new Found(true, version.revision(), version.version(), lease, version.valueBytes(), content);
         }
     }
 
@@ -56,15 +55,14 @@ final class TransactionCall {
         if (!TransactionBody.hasGet(transaction)) {
             return outcome(question.commit(transaction));
         }
-        Visitor visitor = question.request().visitor();
-        ConnectionBudget budget = visitor.connectionBudget();
+        ConnectionBudget budget = question.budget();
         long reserved = Math.min(Turns.ANSWER_BYTES_MAX, budget.roomMax() / 8);
         if (!budget.tryTakeOnTop(reserved)) {
             throw new RefusedException(budget.refusal());
         }
         try {
             Commit commit = question.commit(transaction);
-            return visitor.reading().take(() -> outcome(commit));
+            return question.visitor().reading().take(() -> outcome(commit));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new CancellationException("the client has left, or the server is stopping");
@@ -79,9 +77,11 @@ final class TransactionCall {
         for (OperationResult result : commit.results()) {
             switch (result) {
                 case OperationResult.Put put ->
-                    rows.end(new Stored(put.written().version(), leaseOf(put.written())));
+                    rows.end(new Stored(
+                            put.written().version(),
+                            Json.ifNotZero(put.written().lease())));
                 case OperationResult.Increment(KeyVersion written, long sum) ->
-                    rows.end(new Added(sum, written.version(), leaseOf(written)));
+                    rows.end(new Added(sum, written.version(), Json.ifNotZero(written.lease())));
                 case OperationResult.Delete delete ->
                     rows.end(new Deleted(delete.previous().size()));
                 case OperationResult.Get get ->
@@ -102,9 +102,5 @@ final class TransactionCall {
         if (!rows.add(Found.of(pair.version(), values.read(pair)))) {
             rows.end(Found.of(pair.version(), ShownValue.OMITTED));
         }
-    }
-
-    private static Optional<Long> leaseOf(KeyVersion version) {
-        return Json.ifNotZero(version.lease());
     }
 }

@@ -1,7 +1,6 @@
 package dev.longboat.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import dev.longboat.api.Key;
 import dev.longboat.api.KeyEvent;
 import dev.longboat.survey.Child;
 import dev.longboat.survey.LazyChild;
@@ -73,9 +72,5 @@ record TreeAnswer(long revision, Rows rows, Optional<List<PrefixName>> leftOut) 
         return lazy.isFolder()
                 ? new UnseenFolderRow(PrefixName.of(lazy.name().bytes()), depth)
                 : new UnseenKeyRow(KeyName.of(lazy.name()), depth);
-    }
-
-    static Row more(Optional<Key> folder, int depth) {
-        return new MoreRow(PrefixName.of(folder.map(Key::bytes).orElseGet(() -> new byte[0])), depth, true);
     }
 }

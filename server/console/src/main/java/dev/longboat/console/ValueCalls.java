@@ -77,8 +77,7 @@ final class ValueCalls {
     /// @param startMillis when the server started
     static Optional<Supplier<Answer.Bytes>> fromMemory(Question question, long startMillis) {
         boolean isRaw = question.request().path().endsWith("/raw");
-        long bytesMax = Math.min(
-                QUICK_BYTES_MAX, question.request().visitor().connectionBudget().room());
+        long bytesMax = Math.min(QUICK_BYTES_MAX, question.budget().room());
         return switch (lookUp(question)) {
             case Lookup.Found(KeyValue pair, long revision)
             when pair.value().size() <= bytesMax ->
@@ -101,11 +100,8 @@ final class ValueCalls {
     }
 
     private static Found found(KeyValue newest, long revision) {
-        return new Found(
-                ShownEvent.of(newest, ValueReading::single),
-                Optional.empty(),
-                revision,
-                Optional.of(ShownEvent.of(newest, _ -> ShownValue.NONE)));
+        Optional<ShownEvent> last = Optional.of(ShownEvent.of(newest, _ -> ShownValue.NONE));
+        return new Found(ShownEvent.of(newest, ValueReading::single), Optional.empty(), revision, last);
     }
 
     private static NotFoundException unknownThen(GuardedStore store, Key key) {
@@ -138,7 +134,7 @@ final class ValueCalls {
                     "bytes_max",
                     RAW_BYTES_MAX));
         }
-        ConnectionBudget budget = question.request().visitor().connectionBudget();
+        ConnectionBudget budget = question.budget();
         if (bytes > roomForAnswer(budget)) {
             throw new RefusedException(budget.refusal(ErrorReason.VALUE_TOO_LARGE, "the value", bytes, 1));
         }
@@ -146,15 +142,13 @@ final class ValueCalls {
     }
 
     private static Answer.Bytes raw(KeyValue found) {
+        Map<String, String> headers = Map.of(
+                "Content-Disposition",
+                "attachment; filename*=UTF-8''" + fileName(found.key()),
+                Answers.REVISION,
+                String.valueOf(found.version().revision()));
         return new Answer.Bytes(
-                Answers.OK,
-                "application/octet-stream",
-                found.value().bytes(),
-                Map.of(
-                        "Content-Disposition",
-                        "attachment; filename*=UTF-8''" + fileName(found.key()),
-                        Answers.REVISION,
-                        String.valueOf(found.version().revision())));
+                Answers.OK, "application/octet-stream", found.value().bytes(), headers);
     }
 
     /// Returns the room of a connection, including what its present turn holds for the answer.
@@ -186,9 +180,7 @@ final class ValueCalls {
 
     /// Writes the body of the request as it is.
     static CompletableFuture<?> putRaw(Question question) {
-        if (question.has("lease") && question.text("lease").isEmpty()) {
-            throw Json.malformed("lease is empty; give its id, or leave it out for a permanent key");
-        }
+        Json.refuseIf(question.isEmpty("lease"), "lease is empty; give its id, or leave it out for a permanent key");
         return put(question, question.request().body());
     }
 
@@ -206,20 +198,15 @@ final class ValueCalls {
         if (ttl.isEmpty()) {
             return new Operation.Put(key, NewValue.of(value), lease);
         }
-        if (lease != 0) {
-            throw Json.malformed("give a lease or a ttl, not both");
-        }
-        return new Operation.Put(
-                key,
-                NewValue.of(value),
-                LeaseIds.draw(question.store()),
-                ttl.get().toMillis());
+        Json.refuseIf(lease != 0, "give a lease or a ttl, not both");
+        long ttlMillis = ttl.get().toMillis();
+        return new Operation.Put(key, NewValue.of(value), LeaseIds.draw(question.store()), ttlMillis);
     }
 
     static CompletableFuture<?> deleteRaw(Question question) {
-        if (question.request().body().length > 0) {
-            throw Json.malformed("the parameters of DELETE /value/raw belong in the address, not in a body");
-        }
+        Json.refuseIf(
+                question.request().body().length > 0,
+                "the parameters of DELETE /value/raw belong in the address, not in a body");
         return delete(question);
     }
 
@@ -255,10 +242,8 @@ final class ValueCalls {
     private static Written written(Commit commit, Optional<Long> lease) {
         if (!commit.succeeded()) {
             long now = revisionNow(commit);
-            throw new RefusedException(Failure.of(
-                    ErrorReason.CONFLICT,
-                    "nothing was done, because the key is not as it was when it was read: "
-                            + (now == 0 ? "it does not exist now" : "it has revision " + now + " now")));
+            throw Json.conflict("nothing was done, because the key is not as it was when it was read: "
+                    + (now == 0 ? "it does not exist now" : "it has revision " + now + " now"));
         }
         return new Written(commit.revision(), lease);
     }
@@ -288,10 +273,7 @@ final class ValueCalls {
                 throw unknownThen(question.store(), key);
             }
             ValueReading values = ValueReading.whole();
-            Rows events = Rows.main();
-            boolean _ = found.stream()
-                    .map(event -> ShownEvent.of(event, values::read))
-                    .allMatch(events::add);
+            Rows events = Rows.main(found.stream().map(event -> ShownEvent.of(event, values::read)));
             return new Events(snapshot.revision(), events, Json.ifTrue(page.more() || found.size() > events.size()));
         }
     }

@@ -56,9 +56,7 @@ record WatchCall(CallResources resources) {
 
         static Matcher parts(String id) {
             Matcher parts = ID.matcher(id);
-            if (!parts.matches()) {
-                throw Json.malformed("Last-Event-ID is not the id of an event of this stream");
-            }
+            Json.refuseIf(!parts.matches(), "Last-Event-ID is not the id of an event of this stream");
             return parts;
         }
 
@@ -84,10 +82,7 @@ record WatchCall(CallResources resources) {
         List<KeyRange> ranges = readable(store, question.keys());
         long from = question.number("from_revision", 0, 0, Long.MAX_VALUE);
         long recent = question.number("recent", 0, 0, RECENT_MAX);
-        Optional<Matcher> id = question.request()
-                .header("last-event-id")
-                .filter(it -> !it.isEmpty())
-                .map(Place::parts);
+        Optional<Matcher> id = question.lastEventId().map(Place::parts);
         Optional<String> position = id.filter(it -> it.group("store") != null).map(it -> it.group("position"));
         Place begin = id.map(Place::of).orElseGet(() -> Place.before(from == 0 ? newest(store, recent) : from));
         if (begin.told() > 0) {
@@ -146,7 +141,7 @@ record WatchCall(CallResources resources) {
             Function<KeyRange, WatchQuery> asked,
             Answer.Sink sink)
             throws InterruptedException {
-        Visitor visitor = question.request().visitor();
+        Visitor visitor = question.visitor();
         PrefixHorizons horizons = asked.apply(ranges.getFirst()).skipsForgotten()
                 ? question.store().prefixHorizons()
                 : PrefixHorizons.NONE;

@@ -76,7 +76,13 @@ public final class Metrics implements AutoCloseable {
         compaction();
         caches();
         resources.statistics().backups().ifPresent(_ -> backups(resources.statistics()));
-        budget(resources.budget());
+        ByteBudget budget = resources.budget();
+        gauge("longboat.budget.held", "bytes", "bytes of requests and answers in flight", _ -> budget.bytesHeld());
+        gauge(
+                "longboat.budget.limit",
+                "bytes",
+                "what all connections together may have in flight",
+                _ -> budget.bytesMax());
         gauge("longboat.disk.free", "bytes", "what the data directory's disk still takes", _ -> freeBytes.getAsLong());
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
@@ -93,15 +99,9 @@ public final class Metrics implements AutoCloseable {
     /// Micrometer's names for these figures break the conventions of Prometheus. They stay, for the
     /// dashboards that use them.
     private void standardNames() {
-        FunctionCounter.builder("process.cpu", this, _ -> cpuSeconds())
-                .description("processor time that the process has used")
-                .baseUnit("seconds")
-                .register(registry);
-        gauge(
-                "system.cpus",
-                "",
-                "processors that the process may use",
-                _ -> Runtime.getRuntime().availableProcessors());
+        counter("process.cpu", "seconds", "processor time that the process has used", _ -> cpuSeconds());
+        Runtime runtime = Runtime.getRuntime();
+        gauge("system.cpus", "", "processors that the process may use", _ -> runtime.availableProcessors());
     }
 
     private static double cpuSeconds() {
@@ -171,18 +171,18 @@ public final class Metrics implements AutoCloseable {
                 .description("operations that all APIs were asked for, those of sessions too")
                 .tag("operation", operation)
                 .register(registry));
-        Gauge.builder("longboat.watches", services.watches(), LongAdder::sum)
-                .description("watches that are open")
-                .register(registry);
-        FunctionCounter.builder("longboat.watch.events", services.watchEvents(), LongAdder::sum)
-                .description("changes that were reported to watches")
-                .register(registry);
-        FunctionCounter.builder("longboat.multiplexed.calls", services.multiplexedCalls(), LongAdder::sum)
-                .description("calls that came through multiplexed sessions")
-                .register(registry);
-        FunctionCounter.builder("longboat.errors", services.errors(), LongAdder::sum)
-                .description("requests that were answered with an error")
-                .register(registry);
+        gauge("longboat.watches", "", "watches that are open", sum(services.watches()));
+        counter("longboat.watch.events", "", "changes that were reported to watches", sum(services.watchEvents()));
+        counter(
+                "longboat.multiplexed.calls",
+                "",
+                "calls that came through multiplexed sessions",
+                sum(services.multiplexedCalls()));
+        counter("longboat.errors", "", "requests that were answered with an error", sum(services.errors()));
+    }
+
+    private static ToDoubleFunction<StoreStatistics> sum(LongAdder count) {
+        return _ -> count.doubleValue();
     }
 
     private void journal() {
@@ -211,16 +211,8 @@ public final class Metrics implements AutoCloseable {
 
     private void compaction() {
         counter("longboat.compactions", "", "merges of tables", StoreStatistics::compactions);
-        counter(
-                "longboat.compaction.read",
-                "bytes",
-                "of tables that merges read",
-                StoreStatistics::compactionReadBytes);
-        counter(
-                "longboat.compaction.written",
-                "bytes",
-                "of tables that merges wrote",
-                StoreStatistics::compactionWrittenBytes);
+        counter("longboat.compaction.read", "bytes", "of tables that merges read", s -> s.compactionReadBytes());
+        counter("longboat.compaction.written", "bytes", "of tables that merges wrote", s -> s.compactionWrittenBytes());
         counter("longboat.compaction.forgotten", "rows", "that merges left out", StoreStatistics::rowsForgotten);
     }
 
@@ -244,38 +236,26 @@ public final class Metrics implements AutoCloseable {
     }
 
     private void cache(String name, ToDoubleFunction<StoreStatistics> hits, ToDoubleFunction<StoreStatistics> misses) {
-        FunctionCounter.builder("longboat.cache.hits", this, metrics -> hits.applyAsDouble(metrics.store))
-                .description("found in memory")
-                .tag("cache", name)
-                .register(registry);
-        FunctionCounter.builder("longboat.cache.misses", this, metrics -> misses.applyAsDouble(metrics.store))
-                .description("read from disk")
-                .tag("cache", name)
-                .register(registry);
+        counter("longboat.cache.hits", "", "found in memory", hits, "cache", name);
+        counter("longboat.cache.misses", "", "read from disk", misses, "cache", name);
     }
 
-    private void budget(ByteBudget budget) {
-        Gauge.builder("longboat.budget.held", budget, ByteBudget::bytesHeld)
-                .description("bytes of requests and answers in flight")
-                .baseUnit("bytes")
-                .register(registry);
-        Gauge.builder("longboat.budget.limit", budget, ByteBudget::bytesMax)
-                .description("what all connections together may have in flight")
-                .baseUnit("bytes")
-                .register(registry);
-    }
-
-    private void counter(String name, String unit, String description, ToDoubleFunction<StoreStatistics> value) {
+    /// @param tags names and values, in turn
+    private void counter(
+            String name, String unit, String description, ToDoubleFunction<StoreStatistics> value, String... tags) {
         FunctionCounter.builder(name, this, metrics -> value.applyAsDouble(metrics.store))
                 .description(description)
                 .baseUnit(unit.isEmpty() ? null : unit)
+                .tags(tags)
                 .register(registry);
     }
 
-    private void gauge(String name, String unit, String description, ToDoubleFunction<StoreStatistics> value) {
+    private void gauge(
+            String name, String unit, String description, ToDoubleFunction<StoreStatistics> value, String... tags) {
         Gauge.builder(name, this, metrics -> value.applyAsDouble(metrics.store))
                 .description(description)
                 .baseUnit(unit.isEmpty() ? null : unit)
+                .tags(tags)
                 .register(registry);
     }
 

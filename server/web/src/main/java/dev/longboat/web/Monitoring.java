@@ -29,12 +29,11 @@ record Monitoring(Health health, Supplier<Metrics> metrics) {
         if (!head.isRead()) {
             return wrongMethod();
         }
-        if (head.path().equals(LIVE)) {
-            return text(OK, TEXT, "live\n");
-        }
-        return head.path().equals(SITE)
-                ? verdict("healthy", health.siteTrouble())
-                : verdict("ready", health.notReady());
+        return switch (head.path()) {
+            case LIVE -> text(OK, TEXT, "live\n");
+            case SITE -> verdict("healthy", health.siteTrouble());
+            default -> verdict("ready", health.notReady());
+        };
     }
 
     private static Answer.Bytes verdict(String good, String trouble) {

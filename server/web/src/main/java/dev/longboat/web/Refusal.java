@@ -24,19 +24,15 @@ public final class Refusal {
     /// @param isRead whether the request could change nothing. Otherwise the answer says whether
     ///     something may have changed
     static Answer.Bytes of(Throwable thrown, boolean isRead) {
-        if (isEnd(thrown)) {
+        // The work was ended from outside. If its client has left, nobody learns of it; otherwise
+        // the server is stopping.
+        if (thrown instanceof InterruptedException
+                || thrown instanceof CancellationException
+                || thrown instanceof RejectedExecutionException) {
             Failure stopping = Failure.of(ErrorReason.SERVER_STOPPING, "the server is stopping");
             return of(isRead ? stopping : stopping.perhapsApplied());
         }
         return of(isRead ? Failures.ofRead(thrown) : Failures.ofWrite(thrown));
-    }
-
-    /// Whether the work for a request was ended from outside. If its client has left, nobody learns
-    /// of it; otherwise the server is stopping.
-    private static boolean isEnd(Throwable thrown) {
-        return thrown instanceof InterruptedException
-                || thrown instanceof CancellationException
-                || thrown instanceof RejectedExecutionException;
     }
 
     private static Answer.Bytes of(Failure failure) {

@@ -22,6 +22,11 @@ public record Request(
         return Optional.ofNullable(headers.get(name));
     }
 
+    /// Returns the method with the path, such as `GET /value`.
+    public String route() {
+        return method + " " + path;
+    }
+
     /// Returns this request with the rights that its visitor has now, for work that has waited.
     public Request renewed() {
         return new Request(method, path, query, headers, body, visitor.renewed());

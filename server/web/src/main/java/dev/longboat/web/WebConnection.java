@@ -165,9 +165,8 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
 
     /// Cancels the timer for a head, which would keep a closed connection in memory.
     private void awaitNoHead() {
-        Future<?> due = end;
-        if (due != null) {
-            due.cancel(false);
+        if (end != null) {
+            end.cancel(false);
             end = null;
         }
     }
@@ -245,15 +244,9 @@ final class WebConnection extends ChannelInboundHandlerAdapter {
     ///
     /// @param store finds the store as they may use it
     Visitor visitor(Head head, Supplier<GuardedStore> store) {
-        return new Visitor(
-                store.get(),
-                store,
-                Origin.of(channel.remoteAddress()),
-                LoginCookie.of(head, encryption().isPresent()),
-                budget,
-                reading,
-                longWork,
-                reverts);
+        Origin origin = Origin.of(channel.remoteAddress());
+        LoginCookie cookie = LoginCookie.of(head, encryption().isPresent());
+        return new Visitor(store.get(), store, origin, cookie, budget, reading, longWork, reverts);
     }
 
     /// Returns how the connection is encrypted; empty if it is not.

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,11 +54,6 @@ public final class WebServer implements AutoCloseable {
         var _ = serving().handle((_, _) -> true).join();
     }
 
-    private void add(Channel channel) {
-        open.add(channel);
-        var _ = channel.closeFuture().addListener(_ -> open.remove(channel));
-    }
-
     private synchronized CompletableFuture<Serving> serving() {
         CompletableFuture<Serving> known = serving;
         if (known != null) {
@@ -80,9 +76,9 @@ public final class WebServer implements AutoCloseable {
 
     /// Returns what speaks HTTP; empty until it has been loaded.
     private synchronized Optional<Serving> loaded() {
-        return serving == null || !serving.isDone() || serving.isCompletedExceptionally()
-                ? Optional.empty()
-                : Optional.of(serving.join());
+        return Optional.ofNullable(serving)
+                .filter(it -> it.state() == Future.State.SUCCESS)
+                .map(Future::resultNow);
     }
 
     boolean isOpen() {
@@ -108,7 +104,8 @@ public final class WebServer implements AutoCloseable {
     private final class Opening extends ChannelInitializer<Channel> {
         @Override
         protected void initChannel(Channel connection) {
-            add(connection);
+            open.add(connection);
+            var _ = connection.closeFuture().addListener(_ -> open.remove(connection));
             Optional<Serving> speaker = loaded();
             if (speaker.isEmpty() || closed) {
                 var _ = connection.close();
