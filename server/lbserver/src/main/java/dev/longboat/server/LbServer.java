@@ -72,7 +72,7 @@ public final class LbServer {
     ExitCode execute(String... arguments) {
         ParseResult parsed = parse(arguments);
         List<String> misread = ServerCommand.faults(parsed);
-        ParseResult last = lastOf(parsed);
+        ParseResult last = ServerCommand.levels(parsed).getLast();
         CommandSpec chosen = last.commandSpec();
         if (misread.isEmpty() && last.isUsageHelpRequested()) {
             out.print(ServerHelp.of(chosen));
@@ -136,8 +136,8 @@ public final class LbServer {
     private Path target(ParseResult recover) throws ConfigException {
         String text = recover.matchedOptionValue(ServerCommand.TO_OPTION, "");
         if (text.isBlank()) {
-            throw new ConfigException(List.of(
-                    "recover needs " + ServerCommand.TO_OPTION + " with a new or empty directory for the store"));
+            throw new ConfigException(
+                    "recover needs " + ServerCommand.TO_OPTION + " with a new or empty directory for the store");
         }
         return new TypedPath(text, environment).path();
     }
@@ -148,32 +148,22 @@ public final class LbServer {
         }
         String text = recover.matchedOptionValue(ServerCommand.REVISION_BUMP_OPTION, "");
         if (!text.matches("\\d{1,15}")) {
-            throw new ConfigException(List.of(ServerCommand.REVISION_BUMP_OPTION + " is \"" + text
-                    + "\", not a number of up to 15 digits, such as 1000000000"));
+            throw new ConfigException(ServerCommand.REVISION_BUMP_OPTION + " is \"" + text
+                    + "\", not a number of up to 15 digits, such as 1000000000");
         }
         return OptionalLong.of(Long.parseLong(text));
-    }
-
-    private static ParseResult lastOf(ParseResult parsed) {
-        ParseResult last = parsed;
-        while (last.hasSubcommand()) {
-            last = last.subcommand();
-        }
-        return last;
     }
 
     /// Returns the settings given as options, which may stand before a subcommand or after it.
     private static Map<Setting, Given> options(ParseResult parsed) {
         Map<Setting, Given> given = new EnumMap<>(Setting.class);
-        for (ParseResult level = parsed; ; level = level.subcommand()) {
+        for (ParseResult level : ServerCommand.levels(parsed)) {
             for (OptionSpec option : level.matchedOptions()) {
                 Setting.ofKey(option.longestName().substring(2))
                         .ifPresent(setting -> given.put(setting, new Given(text(option), setting.option())));
             }
-            if (!level.hasSubcommand()) {
-                return given;
-            }
         }
+        return given;
     }
 
     private static String text(OptionSpec option) {
@@ -184,14 +174,9 @@ public final class LbServer {
     }
 
     private static Optional<String> configFile(ParseResult parsed) {
-        Optional<String> file = Optional.empty();
-        for (ParseResult level = parsed; ; level = level.subcommand()) {
-            if (level.hasMatchedOption(ServerCommand.CONFIG_OPTION)) {
-                file = Optional.of(level.matchedOptionValue(ServerCommand.CONFIG_OPTION, ""));
-            }
-            if (!level.hasSubcommand()) {
-                return file;
-            }
-        }
+        return ServerCommand.levels(parsed).reversed().stream()
+                .filter(level -> level.hasMatchedOption(ServerCommand.CONFIG_OPTION))
+                .findFirst()
+                .map(level -> level.matchedOptionValue(ServerCommand.CONFIG_OPTION, ""));
     }
 }

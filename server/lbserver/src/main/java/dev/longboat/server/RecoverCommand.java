@@ -101,10 +101,8 @@ record RecoverCommand(
 
     private ExitCode salvage() {
         Optional<ObjectStore> place = backups.to().flatMap(this::open);
-        try {
+        try (ObjectStore _ = place.orElse(null)) {
             return salvage(place);
-        } finally {
-            place.ifPresent(ObjectStore::close);
         }
     }
 

@@ -28,118 +28,46 @@ public final class ServerHelp {
     /// Returns the options of a command that are settings, with the common ones first.
     public static List<Group> settings(CommandSpec command) {
         return List.of(
-                group(
-                        command,
-                        "Common settings",
-                        Setting.DATA,
-                        Setting.PORT,
-                        Setting.LISTEN,
-                        Setting.HTTP_PORT,
-                        Setting.ETCD_PORT,
-                        Setting.PUBLIC_NAME,
-                        Setting.SECURE,
-                        Setting.MEMORY,
-                        Setting.RETENTION,
-                        Setting.QUOTA,
-                        Setting.LOG_FORMAT,
-                        Setting.LOG_LEVEL),
-                group(
-                        command,
-                        "Certificates and the first user",
-                        Setting.ROOT_PASSWORD_FILE,
-                        Setting.TLS_CERT,
-                        Setting.TLS_KEY,
-                        Setting.TLS_CLIENT_CA,
-                        Setting.TLS_REQUIRE_CLIENT_CERT,
-                        Setting.TLS_CLIENT_CERT_AUTH,
-                        Setting.INSECURE),
-                group(
-                        command,
-                        "Storage",
-                        Setting.RETENTION_FOR,
-                        Setting.DELETED_KEYS,
-                        Setting.COMPRESSION,
-                        Setting.BALLAST,
-                        Setting.LEASES,
-                        Setting.ACCEPT_SHORT_JOURNAL,
-                        Setting.SCRUB_RATE,
-                        Setting.SCRUB_HOURS),
-                group(
-                        command,
-                        "Backups",
-                        Setting.BACKUP_TO,
-                        Setting.BACKUP_EVERY,
-                        Setting.BACKUP_ON_STOP,
-                        Setting.BACKUP_KEEP,
-                        Setting.BACKUP_VERIFY_EVERY,
-                        Setting.BACKUP_KEY_FILE,
-                        Setting.FOUND_FROM,
-                        Setting.S3_ENDPOINT,
-                        Setting.S3_INSTANCE_ROLE),
-                group(
-                        command,
-                        "Cluster",
-                        Setting.NODE,
-                        Setting.CLUSTER,
-                        Setting.CLUSTER_SECRET_FILE,
-                        Setting.JOIN,
-                        Setting.TICKET,
-                        Setting.FRONT,
-                        Setting.PEER_ADDRESS,
-                        Setting.PEER_LISTEN,
-                        Setting.CLIENT_ADDRESS),
-                group(
-                        command,
-                        "The etcd API",
-                        Setting.ETCD_HISTORY,
-                        Setting.ETCD_URL,
-                        Setting.ETCD_REQUEST_MAX,
-                        Setting.ETCD_TXN_MAX,
-                        Setting.ETCD_PROGRESS,
-                        Setting.ETCD_VERSION,
-                        Setting.FOLLOW,
-                        Setting.FOLLOW_PREFIX,
-                        Setting.FOLLOW_CERTS,
-                        Setting.FOLLOW_CA,
-                        Setting.FOLLOW_CERT,
-                        Setting.FOLLOW_KEY,
-                        Setting.FOLLOW_PASSWORD_FILE,
-                        Setting.FOLLOW_WRITE,
-                        Setting.FOLLOW_PROTECT,
-                        Setting.FOLLOW_OPEN),
-                group(
-                        command,
-                        "Sites",
-                        Setting.SITE,
-                        Setting.SITE_KEYS,
-                        Setting.SITE_HEARTBEAT,
-                        Setting.SHARE,
-                        Setting.MQTT,
-                        Setting.MQTT_TOPIC,
-                        Setting.MQTT_CLIENT_ID,
-                        Setting.MQTT_LOGIN,
-                        Setting.MQTT_CA,
-                        Setting.MQTT_CERT,
-                        Setting.MQTT_KEY),
-                group(
-                        command,
-                        "Calls and connections",
-                        Setting.READERS,
-                        Setting.CALL_BUDGET,
-                        Setting.PATIENCE_SECONDS,
-                        Setting.CONNECTIONS_MAX,
-                        Setting.STREAMS_MAX,
-                        Setting.DRAIN_SECONDS,
-                        Setting.TEXT_PORT,
-                        Setting.TEXT_IDLE_SECONDS));
+                group(command, "Common settings", """
+                        data port listen http-port etcd-port public-name secure memory retention quota log-format
+                        log-level
+                        """),
+                group(command, "Certificates and the first user", """
+                        root-password-file tls-cert tls-key tls-client-ca tls-require-client-cert
+                        tls-client-cert-auth insecure
+                        """),
+                group(command, "Storage", """
+                        retention-for deleted-keys compression ballast leases accept-short-journal scrub-rate
+                        scrub-hours
+                        """),
+                group(command, "Backups", """
+                        backup-to backup-every backup-on-stop backup-keep backup-verify-every backup-key-file
+                        found-from s3-endpoint s3-instance-role
+                        """),
+                group(command, "Cluster", """
+                        node cluster cluster-secret-file join ticket front peer-address peer-listen client-address
+                        """),
+                group(command, "The etcd API", """
+                        etcd-history etcd-url etcd-request-max etcd-txn-max etcd-progress etcd-version follow
+                        follow-prefix follow-certs follow-ca follow-cert follow-key follow-password-file
+                        follow-write follow-protect follow-open
+                        """),
+                group(command, "Sites", """
+                        site site-keys site-heartbeat share mqtt mqtt-topic mqtt-client-id mqtt-login mqtt-ca
+                        mqtt-cert mqtt-key
+                        """),
+                group(command, "Calls and connections", """
+                        readers call-budget patience-seconds connections-max streams-max drain-seconds text-port
+                        text-idle-seconds
+                        """));
     }
 
-    private static Group group(CommandSpec command, String heading, Setting... settings) {
+    /// @param keys those of the settings, in the order in which they are listed
+    private static Group group(CommandSpec command, String heading, String keys) {
+        Stream<Setting> settings =
+                Stream.of(keys.split("\\s+")).map(key -> Setting.ofKey(key).orElseThrow());
         return new Group(
-                heading,
-                Stream.of(settings)
-                        .map(setting -> command.findOption(setting.option()))
-                        .toList());
+                heading, settings.map(it -> command.findOption(it.option())).toList());
     }
 
     private static String options(Help help) {

@@ -71,8 +71,7 @@ final class ServerRun {
         try {
             Optional<String> foreign = ConfigCheck.dataOfEtcd(config);
             if (foreign.isPresent()) {
-                tell(foreign.get());
-                return ExitCode.DATA_FOREIGN;
+                return told(ExitCode.DATA_FOREIGN, foreign.get());
             }
             return config.node().isPresent() ? runNode(version) : runAlone(version);
         } catch (UncheckedIOException e) {
@@ -97,9 +96,13 @@ final class ServerRun {
             CompilerPriority.start(); // Not earlier, because it would lengthen the start by a tenth.
             return serve(server, screen);
         } catch (CancellationException _) {
-            LOGGER.log(System.Logger.Level.INFO, "{0}: stopped", end.join());
-            return ExitCode.STOPPED;
+            return stoppedEarly();
         }
+    }
+
+    private ExitCode stoppedEarly() {
+        LOGGER.log(System.Logger.Level.INFO, "{0}: stopped", end.join());
+        return ExitCode.STOPPED;
     }
 
     private ExitCode runNode(String version) throws ConfigException, IOException {
@@ -107,8 +110,7 @@ final class ServerRun {
         NodeOpening.shortenNameCache();
         Optional<RunningNode> started = RunningNode.start(config, version, end);
         if (started.isEmpty()) {
-            LOGGER.log(System.Logger.Level.INFO, "{0}: stopped", end.join());
-            return ExitCode.STOPPED;
+            return stoppedEarly();
         }
         try (RunningNode node = started.get()) {
             var _ = node.generatedPassword()
@@ -166,14 +168,13 @@ final class ServerRun {
     /// Makes the place of `--backup-to` ready for backups.
     ExitCode initBackups() throws ConfigException {
         BackupLocation place =
-                config.backups().to().orElseThrow(() -> new ConfigException(List.of("init-backups needs --backup-to")));
+                config.backups().to().orElseThrow(() -> new ConfigException("init-backups needs --backup-to"));
         try {
             out.println(
                     place + (place.initialise(config.backups().s3()) ? " is now" : " was already") + " initialised");
             return ExitCode.STOPPED;
         } catch (IOException | StoreException e) {
-            tell(place + " cannot be initialised: " + FileErrors.describe(e));
-            return ExitCode.BACKUP_FAILED;
+            return told(ExitCode.BACKUP_FAILED, place + " cannot be initialised: " + FileErrors.describe(e));
         }
     }
 
@@ -216,8 +217,7 @@ final class ServerRun {
     /// Tells why a command that starts no server has failed. It may read a node's directory.
     private ExitCode toldOfTool(StoreException e) {
         if (e instanceof StoreFormatException && isOfNode()) {
-            tell(e.getMessage() + ". Nothing was changed");
-            return ExitCode.DATA_FOREIGN;
+            return told(ExitCode.DATA_FOREIGN, e.getMessage() + ". Nothing was changed");
         }
         return told(e);
     }
@@ -232,10 +232,7 @@ final class ServerRun {
         IOException e = Objects.requireNonNull(failure.getCause());
         String message = FileErrors.describe(e);
         return switch (e) {
-            case EntranceException _ -> {
-                tell(message);
-                yield ExitCode.USAGE;
-            }
+            case EntranceException _ -> told(ExitCode.USAGE, message);
             case BindException _ -> {
                 tell(
                         message
@@ -260,10 +257,8 @@ final class ServerRun {
     private ExitCode told(StoreException e) {
         String data = "the data directory " + config.data().toAbsolutePath().normalize() + " ";
         return switch (e) {
-            case StoreLockedException _ -> {
-                tell(data + "is in use: " + e.getMessage() + " (--data)");
-                yield ExitCode.DATA_LOCKED;
-            }
+            case StoreLockedException _ ->
+                told(ExitCode.DATA_LOCKED, data + "is in use: " + e.getMessage() + " (--data)");
             case StoreFormatException _
             when config.node().isEmpty() && isOfNode() -> {
                 tell(data
@@ -293,18 +288,11 @@ final class ServerRun {
                 adviseSalvage("to copy what is left into a new store, run: ");
                 yield ExitCode.DATA_DAMAGED;
             }
-            case CompressionException _ -> {
-                tell(e.getMessage() + " (--compression). Nothing was changed");
-                yield ExitCode.USAGE;
-            }
-            case ResourceExhaustedException _, StoreFailedException _ -> {
-                tell(data + "cannot be opened: " + e.getMessage());
-                yield ExitCode.DATA_UNUSABLE;
-            }
-            case InvalidRequestException _ -> {
-                tell(e.getMessage() + ". Nothing was changed");
-                yield ExitCode.USAGE;
-            }
+            case CompressionException _ ->
+                told(ExitCode.USAGE, e.getMessage() + " (--compression). Nothing was changed");
+            case ResourceExhaustedException _, StoreFailedException _ ->
+                told(ExitCode.DATA_UNUSABLE, data + "cannot be opened: " + e.getMessage());
+            case InvalidRequestException _ -> told(ExitCode.USAGE, e.getMessage() + ". Nothing was changed");
             default -> throw e;
         };
     }
@@ -338,6 +326,11 @@ final class ServerRun {
                         .map(String::valueOf)
                         .collect(Collectors.joining(", ", port.label() + " ", "")))
                 .collect(Collectors.joining(", "));
+    }
+
+    private ExitCode told(ExitCode code, String fault) {
+        tell(fault);
+        return code;
     }
 
     private void tell(String fault) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.longboat.mesh.Share;
 import dev.longboat.server.config.Given;
 import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.SettingValues;
 import dev.longboat.server.config.SiteConfig;
 import dev.longboat.server.config.SiteReading;
 import java.net.URI;
@@ -30,7 +31,8 @@ final class SiteReadingTest {
         Arrays.stream(settings.split(" ", -1))
                 .map(setting -> setting.split("=", 2))
                 .forEach(pair -> given.put(Setting.valueOf(pair[0]), new Given(pair[1], "test")));
-        return new SiteReading(given, isInsecure, (setting, why) -> faults.add(setting + " " + why)).site();
+        return new SiteReading(new SettingValues(given, (setting, why) -> faults.add(setting + " " + why)), isInsecure)
+                .site();
     }
 
     @Test

@@ -16,7 +16,6 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
@@ -65,7 +64,7 @@ public final class EmptyStart {
             throw new CancellationException("the server stops");
         }
         if (refusal.join().isPresent()) {
-            throw new ConfigException(List.of(refusal.join().get()));
+            throw new ConfigException(refusal.join().get());
         }
     }
 

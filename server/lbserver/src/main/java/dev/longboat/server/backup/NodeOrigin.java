@@ -51,11 +51,10 @@ record NodeOrigin(Store store, Member member, NodeConfig config, Path data) impl
 
     private static boolean doesMajorityStay(List<NodeState> nodes) {
         List<NodeState> voters = nodes.stream().filter(NodeState::getVoter).toList();
-        return 2
-                        * voters.stream()
-                                .filter(node -> answers(node) && !isStopping(node))
-                                .count()
-                > voters.size();
+        long staying = voters.stream()
+                .filter(node -> answers(node) && !isStopping(node))
+                .count();
+        return 2 * staying > voters.size();
     }
 
     private static boolean answers(NodeState node) {

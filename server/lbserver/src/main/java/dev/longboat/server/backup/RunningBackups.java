@@ -78,11 +78,9 @@ public final class RunningBackups implements AutoCloseable {
                     .map(sentence -> new HealthFinding(ConditionType.BACKUP_FAILING, sentence, REMEDY))
                     .toList();
         }
+        String place = config.to().orElseThrow().toString();
         return new BackupCheck(
-                running.get().schedule(),
-                statistics,
-                config.policy().every(),
-                config.to().orElseThrow().toString());
+                running.get().schedule(), statistics, config.policy().every(), place);
     }
 
     /// Returns the next step for a single server with damage.

@@ -46,12 +46,6 @@ public final class StartRepair {
         this.stop = stop;
     }
 
-    /// Returns what opens the place of `--backup-to` for reading.
-    static BackupConnection.Opener opener(ServerConfig config) {
-        BackupLocation location = config.backups().to().orElseThrow();
-        return () -> location.openMounted(config.backups().s3());
-    }
-
     /// Opens the store. Leases, authors and users are read once, past any damage. So if there is
     /// some, the store is repaired and opened again. Other known damage is repaired while it
     /// serves.
@@ -103,17 +97,14 @@ public final class StartRepair {
     }
 
     private boolean repair(List<String> met, CompletableFuture<?> end) {
-        String sentence = "the start has met a fault, and looks for good copies in "
-                + config.backups().to().orElseThrow();
-        try (BackupRepair repair = BackupRepair.open(
-                LinuxDisk.at(config.data()),
-                met,
-                () -> {
-                    BackupLog.LOGGER.log(Level.INFO, sentence);
-                    webPort.waitsFor(() -> sentence);
-                    return opener(config).open();
-                },
-                Clock.system())) {
+        BackupLocation location = config.backups().to().orElseThrow();
+        String sentence = "the start has met a fault, and looks for good copies in " + location;
+        BackupConnection.Opener opener = () -> {
+            BackupLog.LOGGER.log(Level.INFO, sentence);
+            webPort.waitsFor(() -> sentence);
+            return location.openMounted(config.backups().s3());
+        };
+        try (BackupRepair repair = BackupRepair.open(LinuxDisk.at(config.data()), met, opener, Clock.system())) {
             CompletableFuture<List<String>> files = CompletableFuture.supplyAsync(
                     repair::step,
                     work -> Thread.ofPlatform().daemon().name("lb-repair").start(work));

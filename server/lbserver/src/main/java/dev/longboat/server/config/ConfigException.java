@@ -14,6 +14,10 @@ public final class ConfigException extends Exception {
         this.faults = List.copyOf(faults);
     }
 
+    public ConfigException(String fault) {
+        this(List.of(fault));
+    }
+
     public List<String> faults() {
         return faults;
     }

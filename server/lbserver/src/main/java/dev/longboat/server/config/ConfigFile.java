@@ -5,6 +5,7 @@ import dev.longboat.server.host.OperatingSystem;
 import dev.longboat.text.MalformedTextException;
 import dev.longboat.text.TextReader;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -57,7 +58,8 @@ public final class ConfigFile {
             faults.add(String.valueOf(e.getMessage()));
             return Map.of();
         } catch (IOException e) {
-            faults.add("the configuration file " + file + " cannot be read: " + reason(e));
+            faults.add("the configuration file " + file + " cannot be read: "
+                    + (e instanceof NoSuchFileException ? "there is no such file" : FileErrors.describe(e)));
             return Map.of();
         }
         List<String> misread = OperatingSystem.here() == OperatingSystem.WINDOWS ? escapedPaths(text) : List.of();
@@ -66,8 +68,7 @@ public final class ConfigFile {
     }
 
     /// YAML takes a backslash in double quotes for an escape, and would quietly make another path
-    /// of
-    /// `"C:\ProgramData"`.
+    /// of `"C:\ProgramData"`.
     static List<String> escapedPaths(String text) {
         return ESCAPED_PATH
                 .matcher(text)
@@ -168,13 +169,6 @@ public final class ConfigFile {
 
     private static String place(String name, JsonParser parser) {
         return name + ":" + parser.currentTokenLocation().getLineNr();
-    }
-
-    private static String reason(IOException e) {
-        return switch (e) {
-            case java.nio.file.NoSuchFileException _ -> "there is no such file";
-            default -> FileErrors.describe(e);
-        };
     }
 
     /// Returns the sentences of the parser's message, without its indented excerpts of the file.

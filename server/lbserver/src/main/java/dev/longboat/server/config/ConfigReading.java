@@ -1,12 +1,13 @@
 package dev.longboat.server.config;
 
+import static dev.longboat.server.config.SettingValues.OFF;
+
 import dev.longboat.api.Retention;
 import dev.longboat.certs.Authority;
 import dev.longboat.classic.BasicService;
 import dev.longboat.etcd.EtcdOptions;
 import dev.longboat.server.config.ServerConfig.EtcdConfig;
 import dev.longboat.text.Sizes;
-import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /// to one thread.
 public final class ConfigReading {
     private static final String AUTO = "auto";
-    private static final String OFF = "off";
 
     /// Leaves a setting of the store as the store has it.
     private static final String AS_IS = "as-is";
@@ -39,12 +39,15 @@ public final class ConfigReading {
 
     private final Map<Setting, Given> given;
     private final Machine machine;
-    private final List<String> faults;
+    private final SettingValues values;
 
     private ConfigReading(Map<Setting, Given> given, Machine machine, List<String> faults) {
         this.given = new HashMap<>(given);
         this.machine = machine;
-        this.faults = faults;
+        this.values = new SettingValues(this.given, (setting, what) -> {
+            Given value = this.given.get(setting);
+            faults.add((value == null ? setting.option() : value.name(setting)) + " " + what);
+        });
     }
 
     /// Returns the value that counts for each setting that was given anywhere.
@@ -99,7 +102,7 @@ public final class ConfigReading {
         int largeAnswerBytesMax =
                 Math.clamp(network / 4, BasicService.COMMON_ANSWER_BYTES_MAX, BasicService.ANSWER_BYTES_MAX);
         Optional<NodeConfig> node = node();
-        Path data = path(Setting.DATA, "directory");
+        Path data = values.path(Setting.DATA, "directory");
 
         return new ServerConfig(
                 ports(),
@@ -107,21 +110,21 @@ public final class ConfigReading {
                 publicNames(),
                 httpPort(),
                 data,
-                flag(Setting.ACCEPT_SHORT_JOURNAL),
+                values.flag(Setting.ACCEPT_SHORT_JOURNAL),
                 node,
-                new SiteReading(given, text(Setting.INSECURE).equalsIgnoreCase("true"), this::fault).site(),
+                new SiteReading(values, values.text(Setting.INSECURE).equalsIgnoreCase("true")).site(),
                 size(Setting.MEMORY, Math.clamp(heap / 2, 16 * MIB, 1024 * MIB), 8 * MIB),
                 retention(),
-                TrimConfig.read(given, this::fault),
+                TrimConfig.read(values),
                 compression(),
-                flag(Setting.SECURE)
+                values.flag(Setting.SECURE)
                         || (node.isPresent() && node.get().entrance().isSecure() && !hasOwnCertificate()),
-                file(Setting.ROOT_PASSWORD_FILE),
+                values.file(Setting.ROOT_PASSWORD_FILE),
                 tls(),
-                flag(Setting.INSECURE),
+                values.flag(Setting.INSECURE),
                 ServerConfig.LogFormat.valueOf(
-                        word(Setting.LOG_FORMAT, List.of("text", "json")).toUpperCase(Locale.ROOT)),
-                word(Setting.LOG_LEVEL, List.of("error", "warn", "info", "debug", "trace")),
+                        values.word(Setting.LOG_FORMAT, List.of("text", "json")).toUpperCase(Locale.ROOT)),
+                values.word(Setting.LOG_LEVEL, List.of("error", "warn", "info", "debug", "trace")),
                 (int) numberOrAuto(Setting.READERS, machine.readers(), 1, 256),
                 machine.readersThatFit(),
                 size(Setting.CALL_BUDGET, callBudgetBytes(network, heap), 16 * MIB),
@@ -131,14 +134,14 @@ public final class ConfigReading {
                 (int) number(Setting.STREAMS_MAX, 1, 100_000),
                 size(Setting.SCRUB_RATE, 8 * MIB, 1),
                 (int) number(Setting.SCRUB_HOURS, 0, 8760),
-                BackupConfig.read(given, file(Setting.BACKUP_KEY_FILE), flag(Setting.S3_INSTANCE_ROLE), this::fault),
+                BackupConfig.read(values),
                 ballast(),
                 diskSize(Setting.QUOTA),
                 leasesMax(),
                 machine.leasesHeldMax(),
                 (int) number(Setting.DRAIN_SECONDS, 0, 3600),
                 etcd(),
-                FollowConfig.read(this::text, this::file, this::flag, this::fault),
+                FollowConfig.read(values),
                 textPort(),
                 (int) number(Setting.TEXT_IDLE_SECONDS, 0, 86_400),
                 given);
@@ -158,8 +161,8 @@ public final class ConfigReading {
                 && Collections.disjoint(given.keySet(), NodeReading.OF_ANY_NODE)) {
             return Optional.empty();
         }
-        boolean isEncrypted = text(Setting.SECURE).equalsIgnoreCase("true") || hasOwnCertificate();
-        Optional<NodeConfig> node = new NodeReading(given, isEncrypted, flag(Setting.FRONT), this::fault).node();
+        boolean isEncrypted = values.text(Setting.SECURE).equalsIgnoreCase("true") || hasOwnCertificate();
+        Optional<NodeConfig> node = new NodeReading(values, isEncrypted, values.flag(Setting.FRONT)).node();
         node.ifPresent(it -> given.putIfAbsent(
                 Setting.DATA,
                 new Given(Setting.DATA.fallback() + "/" + it.entrance().name(), Setting.NODE.option())));
@@ -167,42 +170,41 @@ public final class ConfigReading {
     }
 
     private boolean hasOwnCertificate() {
-        return !text(Setting.TLS_CERT).equals(OFF);
+        return values.has(Setting.TLS_CERT);
     }
 
     private List<Integer> ports() {
-        List<Integer> ports = Arrays.stream(text(Setting.PORT).split(",", -1))
+        List<Integer> ports = Arrays.stream(values.text(Setting.PORT).split(",", -1))
                 .map(port -> port(Setting.PORT, port.strip(), ""))
                 .toList();
         List<Integer> chosen = ports.stream().filter(port -> port != 0).toList();
         if (chosen.stream().distinct().count() < chosen.size()) {
-            fault(Setting.PORT, "names a port twice");
+            values.fault(Setting.PORT, "names a port twice");
         }
         return ports;
     }
 
     /// The settings of the etcd API are checked even while it is off.
     private Optional<EtcdConfig> etcd() {
-        EtcdReading reading = new EtcdReading(given, this::fault);
+        EtcdReading reading = new EtcdReading(values);
         Optional<String> url = reading.url();
-        EtcdOptions options = reading.limited(EtcdOptions.DEFAULTS)
-                .withTxnOperationsMax((int) number(Setting.ETCD_TXN_MAX, 1, 10_000));
-        return Optional.of(text(Setting.ETCD_PORT))
+        EtcdOptions options = reading.options().withTxnOperationsMax((int) number(Setting.ETCD_TXN_MAX, 1, 10_000));
+        return Optional.of(values.text(Setting.ETCD_PORT))
                 .filter(text -> !text.equals(OFF))
                 .map(text -> new EtcdConfig(port(Setting.ETCD_PORT, text, " or off"), url, options));
     }
 
     private OptionalInt textPort() {
-        return text(Setting.TEXT_PORT).equals(OFF)
+        return values.text(Setting.TEXT_PORT).equals(OFF)
                 ? OptionalInt.empty()
-                : OptionalInt.of(port(Setting.TEXT_PORT, text(Setting.TEXT_PORT), " or off"));
+                : OptionalInt.of(port(Setting.TEXT_PORT, values.text(Setting.TEXT_PORT), " or off"));
     }
 
     private OptionalInt httpPort() {
-        return switch (text(Setting.HTTP_PORT)) {
+        return switch (values.text(Setting.HTTP_PORT)) {
             case OFF -> OptionalInt.empty();
             case AUTO -> OptionalInt.of(ServerConfig.USUAL_HTTP_PORT);
-            default -> OptionalInt.of(port(Setting.HTTP_PORT, text(Setting.HTTP_PORT), " or off or auto"));
+            default -> OptionalInt.of(port(Setting.HTTP_PORT, values.text(Setting.HTTP_PORT), " or off or auto"));
         };
     }
 
@@ -211,90 +213,74 @@ public final class ConfigReading {
     }
 
     private List<String> addresses() {
-        List<String> addresses = Arrays.stream(text(Setting.LISTEN).split(",", -1))
+        List<String> addresses = Arrays.stream(values.text(Setting.LISTEN).split(",", -1))
                 .map(String::strip)
                 .filter(address -> !address.isEmpty())
                 .toList();
         if (addresses.isEmpty()) {
-            fault(Setting.LISTEN, "needs at least one address");
+            values.fault(Setting.LISTEN, "needs at least one address");
         }
         return addresses;
     }
 
     private List<String> publicNames() {
-        if (text(Setting.PUBLIC_NAME).equals(OFF)) {
+        if (values.text(Setting.PUBLIC_NAME).equals(OFF)) {
             return List.of();
         }
-        List<String> names = Arrays.stream(text(Setting.PUBLIC_NAME).split(",", -1))
+        List<String> names = Arrays.stream(values.text(Setting.PUBLIC_NAME).split(",", -1))
                 .map(name -> name.strip().toLowerCase(Locale.ROOT))
                 .toList();
         names.stream()
                 .filter(name -> !Authority.isHost(name))
-                .forEach(name -> fault(
+                .forEach(name -> values.fault(
                         Setting.PUBLIC_NAME,
-                        "has " + quoted(name)
-                                + ", not a name or an address such as db.example.org, without scheme and port"));
+                        "has \"" + name
+                                + "\", not a name or an address such as db.example.org, without scheme and port"));
         return names;
     }
 
-    private Path path(Setting setting, String kind) {
-        String text = text(setting);
-        try {
-            if (!text.isBlank()) {
-                return Path.of(text);
-            }
-            fault(setting, "needs a " + kind);
-        } catch (InvalidPathException e) {
-            fault(setting, "is not a path: " + e.getReason());
-        }
-        return Path.of("");
-    }
-
     private Optional<Retention> retention() {
-        String text = text(Setting.RETENTION);
+        String text = values.text(Setting.RETENTION);
         if (text.equals(AS_IS)) {
             return Optional.empty();
         }
         Optional<Retention> retention = RetentionText.parse(text);
         if (retention.isEmpty()) {
-            fault(Setting.RETENTION, "is " + quoted(text) + ", " + RetentionText.fault(text));
+            values.wrong(Setting.RETENTION, RetentionText.fault(text));
         } else if (retention.get() instanceof Retention.Versions
-                && !text(Setting.ETCD_PORT).equals(OFF)) {
-            fault(
-                    Setting.RETENTION,
-                    "is " + quoted(text) + ", so watches of --etcd-port would skip versions; give all or an age");
+                && !values.text(Setting.ETCD_PORT).equals(OFF)) {
+            values.wrong(Setting.RETENTION, "so watches of --etcd-port would skip versions; give all or an age");
         }
         return retention;
     }
 
     private Optional<String> compression() {
-        return Optional.of(word(Setting.COMPRESSION, List.of(AS_IS, ServerConfig.NO_COMPRESSION, "lz4", "zstd")))
+        return Optional.of(values.word(Setting.COMPRESSION, List.of(AS_IS, ServerConfig.NO_COMPRESSION, "lz4", "zstd")))
                 .filter(name -> !name.equals(AS_IS));
     }
 
     private OptionalInt leasesMax() {
-        return text(Setting.LEASES).equals(AS_IS)
+        return values.text(Setting.LEASES).equals(AS_IS)
                 ? OptionalInt.empty()
                 : OptionalInt.of((int) number(Setting.LEASES, 0, 100_000_000));
     }
 
     private Optional<TlsFiles> tls() {
-        Optional<Path> certificate = file(Setting.TLS_CERT);
-        Optional<Path> key = file(Setting.TLS_KEY);
-        Optional<Path> clientAuthority = file(Setting.TLS_CLIENT_CA);
-        boolean admitsAll = flag(Setting.TLS_CLIENT_CERT_AUTH);
-        boolean isRequired = flag(Setting.TLS_REQUIRE_CLIENT_CERT) || admitsAll;
-        if (flag(Setting.SECURE) && (certificate.isPresent() || key.isPresent() || clientAuthority.isPresent())) {
-            fault(Setting.SECURE, "makes its own certificates: leave it out, or all settings of --tls");
-        } else if (certificate.isPresent() != key.isPresent()) {
-            fault(
-                    certificate.isPresent() ? Setting.TLS_CERT : Setting.TLS_KEY,
-                    "needs " + (certificate.isPresent() ? "--tls-key" : "--tls-cert") + " too");
-        } else if (clientAuthority.isPresent() && certificate.isEmpty()) {
-            fault(Setting.TLS_CLIENT_CA, "needs --tls-cert and --tls-key too");
+        Optional<Path> certificate = values.file(Setting.TLS_CERT);
+        Optional<Path> key = values.file(Setting.TLS_KEY);
+        Optional<Path> clientAuthority = values.file(Setting.TLS_CLIENT_CA);
+        boolean admitsAll = values.flag(Setting.TLS_CLIENT_CERT_AUTH);
+        boolean isRequired = values.flag(Setting.TLS_REQUIRE_CLIENT_CERT) || admitsAll;
+        if (values.flag(Setting.SECURE)
+                && (certificate.isPresent() || key.isPresent() || clientAuthority.isPresent())) {
+            values.fault(Setting.SECURE, "makes its own certificates: leave it out, or all settings of --tls");
+        } else if (certificate.isPresent() || key.isPresent()) {
+            boolean _ = values.hasBoth(Setting.TLS_CERT, Setting.TLS_KEY);
+        } else if (clientAuthority.isPresent()) {
+            values.fault(Setting.TLS_CLIENT_CA, "needs --tls-cert and --tls-key too");
         }
         if (isRequired && clientAuthority.isEmpty()) {
-            fault(
+            values.fault(
                     admitsAll ? Setting.TLS_CLIENT_CERT_AUTH : Setting.TLS_REQUIRE_CLIENT_CERT,
                     "needs --tls-client-ca too");
         }
@@ -303,26 +289,8 @@ public final class ConfigReading {
                 : Optional.empty();
     }
 
-    private Optional<Path> file(Setting setting) {
-        String text = text(setting);
-        return text.equals(OFF) ? Optional.empty() : Optional.of(path(setting, "file"));
-    }
-
-    private boolean flag(Setting setting) {
-        return word(setting, List.of("true", "false")).equals("true");
-    }
-
-    private String word(Setting setting, List<String> words) {
-        String text = text(setting).toLowerCase(Locale.ROOT);
-        if (words.contains(text)) {
-            return text;
-        }
-        fault(setting, "is " + quoted(text) + ", not one of " + String.join(", ", words) + Nearest.hint(text, words));
-        return words.getFirst();
-    }
-
     private long number(Setting setting, long least, long most) {
-        return number(setting, text(setting), least, most, "");
+        return number(setting, values.text(setting), least, most, "");
     }
 
     /// @param orKeywords the end of the fault, which names what else the setting takes
@@ -335,62 +303,48 @@ public final class ConfigReading {
         } catch (NumberFormatException _) {
             // The fault is reported below.
         }
-        fault(setting, "is " + quoted(text) + ", not a number from " + least + " to " + most + orKeywords);
+        values.fault(setting, "is \"" + text + "\", not a number from " + least + " to " + most + orKeywords);
         return least;
     }
 
     private long numberOrAuto(Setting setting, long auto, long least, long most) {
-        return text(setting).equals(AUTO) ? auto : number(setting, least, most);
+        return values.text(setting).equals(AUTO) ? auto : number(setting, least, most);
     }
 
     private long size(Setting setting, long auto, long least) {
-        String text = text(setting);
+        String text = values.text(setting);
         if (text.equals(AUTO)) {
             return auto;
         }
         OptionalLong size = Sizes.parse(text);
         if (size.isEmpty()) {
-            fault(setting, "is " + quoted(text) + ", not a size such as 512MiB");
+            values.wrong(setting, "not a size such as 512MiB");
         } else if (size.getAsLong() < least) {
-            fault(setting, "is " + text + ", at least " + Sizes.format(least) + " is needed");
+            values.fault(setting, "is " + text + ", at least " + Sizes.format(least) + " is needed");
         } else if (size.getAsLong() > Machine.memoryBytes()) {
-            fault(setting, "is " + text + ", the machine has " + (Machine.memoryBytes() >> 20) + "MiB");
+            values.fault(setting, "is " + text + ", the machine has " + (Machine.memoryBytes() >> 20) + "MiB");
         }
         return size.orElse(least);
     }
 
     private long ballast() {
-        if (text(Setting.BALLAST).equals(AUTO)) {
+        if (values.text(Setting.BALLAST).equals(AUTO)) {
             return ServerConfig.BALLAST_THAT_SUITS_THE_DISK;
         }
         long bytes = diskSize(Setting.BALLAST);
         if (bytes > BALLAST_BYTES_MAX) {
-            fault(
+            values.fault(
                     Setting.BALLAST,
-                    "is " + text(Setting.BALLAST) + ", at most " + Sizes.format(BALLAST_BYTES_MAX) + " is kept");
+                    "is " + values.text(Setting.BALLAST) + ", at most " + Sizes.format(BALLAST_BYTES_MAX) + " is kept");
         }
         return bytes & -BLOCK_BYTES;
     }
 
     private long diskSize(Setting setting) {
-        OptionalLong size = Sizes.parse(text(setting));
+        OptionalLong size = Sizes.parse(values.text(setting));
         if (size.isEmpty()) {
-            fault(setting, "is " + quoted(text(setting)) + ", not a size such as 64MiB");
+            values.wrong(setting, "not a size such as 64MiB");
         }
         return size.orElse(0);
-    }
-
-    private String text(Setting setting) {
-        Given value = given.get(setting);
-        return value == null ? setting.fallback() : value.text();
-    }
-
-    private void fault(Setting setting, String what) {
-        Given value = given.get(setting);
-        faults.add((value == null ? setting.option() : value.name(setting)) + " " + what);
-    }
-
-    private static String quoted(String text) {
-        return "\"" + text + "\"";
     }
 }

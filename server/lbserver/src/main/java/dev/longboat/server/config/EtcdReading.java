@@ -2,19 +2,14 @@ package dev.longboat.server.config;
 
 import dev.longboat.etcd.EtcdOptions;
 import dev.longboat.etcd.EtcdVersion;
-import dev.longboat.text.Durations;
 import dev.longboat.text.Sizes;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /// Reads the settings of the etcd API, but for its port. Confined to one thread.
-///
-/// @param fault is told what is wrong with a setting
-record EtcdReading(Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
+record EtcdReading(SettingValues values) {
     private static final long REQUEST_BYTES_MIN = 1 << 10;
     private static final long REQUEST_BYTES_MAX = 10 << 20;
     private static final Duration PROGRESS_MIN = Duration.ofMillis(100);
@@ -22,12 +17,12 @@ record EtcdReading(Map<Setting, Given> given, BiConsumer<Setting, String> fault)
 
     /// Returns the announced URL; empty for `auto`.
     Optional<String> url() {
-        String text = text(Setting.ETCD_URL);
-        if (text.equals(Setting.ETCD_URL.fallback())) {
+        String text = values.text(Setting.ETCD_URL);
+        if (!values.has(Setting.ETCD_URL)) {
             return Optional.empty();
         }
         if (!isUrl(text)) {
-            wrong(Setting.ETCD_URL, "a URL such as https://etcd.example.org:2379");
+            values.wrong(Setting.ETCD_URL, "not a URL such as https://etcd.example.org:2379");
         }
         return Optional.of(text.replaceFirst("/$", ""));
     }
@@ -40,42 +35,27 @@ record EtcdReading(Map<Setting, Given> given, BiConsumer<Setting, String> fault)
         }
     }
 
-    /// Returns these options with the settings that are sizes, times and versions.
-    EtcdOptions limited(EtcdOptions options) {
-        return options.withRequestBytesMax(requestBytesMax())
-                .withProgressInterval(progressInterval())
+    /// Returns the usual options with the settings that are sizes, times and versions.
+    EtcdOptions options() {
+        return EtcdOptions.DEFAULTS
+                .withRequestBytesMax(requestBytesMax())
+                .withProgressInterval(
+                        values.time(Setting.ETCD_PROGRESS, PROGRESS_MIN, PROGRESS_MAX, "not a time from 100ms to 1d"))
                 .withVersion(version());
     }
 
     private EtcdVersion version() {
-        if (!text(Setting.ETCD_VERSION).matches("3\\.[4-9]\\.(0|[1-9][0-9]{0,2})")) {
-            wrong(Setting.ETCD_VERSION, "a version from 3.4.0 on, such as 3.6.5");
+        if (!values.text(Setting.ETCD_VERSION).matches("3\\.[4-9]\\.(0|[1-9][0-9]{0,2})")) {
+            values.wrong(Setting.ETCD_VERSION, "not a version from 3.4.0 on, such as 3.6.5");
         }
-        return new EtcdVersion(text(Setting.ETCD_VERSION));
+        return new EtcdVersion(values.text(Setting.ETCD_VERSION));
     }
 
     private int requestBytesMax() {
-        long bytes = Sizes.parse(text(Setting.ETCD_REQUEST_MAX)).orElse(0);
+        long bytes = Sizes.parse(values.text(Setting.ETCD_REQUEST_MAX)).orElse(0);
         if (bytes < REQUEST_BYTES_MIN || bytes > REQUEST_BYTES_MAX) {
-            wrong(Setting.ETCD_REQUEST_MAX, "a size from 1KiB to 10MiB");
+            values.wrong(Setting.ETCD_REQUEST_MAX, "not a size from 1KiB to 10MiB");
         }
         return (int) Math.min(bytes, REQUEST_BYTES_MAX);
-    }
-
-    private Duration progressInterval() {
-        Duration interval = Durations.parse(text(Setting.ETCD_PROGRESS)).orElse(Duration.ZERO);
-        if (interval.compareTo(PROGRESS_MIN) < 0 || interval.compareTo(PROGRESS_MAX) > 0) {
-            wrong(Setting.ETCD_PROGRESS, "a time from 100ms to 1d");
-        }
-        return interval;
-    }
-
-    private void wrong(Setting setting, String wanted) {
-        fault.accept(setting, "is \"" + text(setting) + "\", not " + wanted);
-    }
-
-    private String text(Setting setting) {
-        Given value = given.get(setting);
-        return value == null ? setting.fallback() : value.text();
     }
 }

@@ -5,9 +5,6 @@ import dev.longboat.etcdproto.internal.connection.EtcdUrl;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// The etcd of which a server keeps a live copy. Immutable.
 ///
@@ -26,59 +23,52 @@ public record FollowConfig(
         boolean writesBack,
         boolean isOpen) {
     /// Reads the settings, but no file.
-    ///
-    /// @param fault is told what is wrong with a setting
-    static Optional<FollowConfig> read(
-            Function<Setting, String> text,
-            Function<Setting, Optional<Path>> file,
-            Predicate<Setting> flag,
-            BiConsumer<Setting, String> fault) {
-        Predicate<Setting> isSet = setting -> !text.apply(setting).equals(setting.fallback());
-        if (!isSet.test(Setting.FOLLOW)) {
+    static Optional<FollowConfig> read(SettingValues values) {
+        if (!values.has(Setting.FOLLOW)) {
             EnumSet.range(Setting.FOLLOW_PREFIX, Setting.FOLLOW_OPEN).stream()
-                    .filter(setting -> setting != Setting.FOLLOW_PROTECT && isSet.test(setting))
-                    .forEach(setting -> fault.accept(setting, "needs --follow too"));
+                    .filter(setting -> setting != Setting.FOLLOW_PROTECT && values.has(setting))
+                    .forEach(setting -> values.fault(setting, "needs --follow too"));
             return Optional.empty();
-        } else if (isSet.test(Setting.SITE)) {
-            fault.accept(Setting.FOLLOW, "cannot be given at a site, whose keys other sites change");
-        } else if (!flag.test(Setting.FOLLOW_PROTECT)) {
-            fault.accept(
+        } else if (values.has(Setting.SITE)) {
+            values.fault(Setting.FOLLOW, "cannot be given at a site, whose keys other sites change");
+        } else if (!values.flag(Setting.FOLLOW_PROTECT)) {
+            values.fault(
                     Setting.FOLLOW_PROTECT,
                     "cannot be false: remove it. To write to the copied keys, run lbclient import --finish");
         }
         try {
             FollowConfig config = new FollowConfig(
-                    EtcdUrl.parse(text.apply(Setting.FOLLOW)),
-                    isSet.test(Setting.FOLLOW_PREFIX) ? text.apply(Setting.FOLLOW_PREFIX) : "",
-                    file.apply(Setting.FOLLOW_CERTS),
-                    file.apply(Setting.FOLLOW_CA),
-                    file.apply(Setting.FOLLOW_CERT),
-                    file.apply(Setting.FOLLOW_KEY),
-                    file.apply(Setting.FOLLOW_PASSWORD_FILE),
-                    flag.test(Setting.FOLLOW_WRITE),
-                    flag.test(Setting.FOLLOW_OPEN));
-            config.check(fault);
+                    EtcdUrl.parse(values.text(Setting.FOLLOW)),
+                    values.has(Setting.FOLLOW_PREFIX) ? values.text(Setting.FOLLOW_PREFIX) : "",
+                    values.file(Setting.FOLLOW_CERTS),
+                    values.file(Setting.FOLLOW_CA),
+                    values.file(Setting.FOLLOW_CERT),
+                    values.file(Setting.FOLLOW_KEY),
+                    values.file(Setting.FOLLOW_PASSWORD_FILE),
+                    values.flag(Setting.FOLLOW_WRITE),
+                    values.flag(Setting.FOLLOW_OPEN));
+            config.check(values);
             return Optional.of(config);
         } catch (EtcdException e) {
-            fault.accept(Setting.FOLLOW, "is malformed: " + e.getMessage());
+            values.fault(Setting.FOLLOW, "is malformed: " + e.getMessage());
             return Optional.empty();
         }
     }
 
-    private void check(BiConsumer<Setting, String> fault) {
+    private void check(SettingValues values) {
         if (url.hasPassword()) {
-            fault.accept(Setting.FOLLOW, "has a password, which others can see; give --follow-password-file");
+            values.fault(Setting.FOLLOW, "has a password, which others can see; give --follow-password-file");
         } else if (url.user().isPresent() && passwordFile.isEmpty()) {
-            fault.accept(Setting.FOLLOW, "names a user, and so needs --follow-password-file too");
+            values.fault(Setting.FOLLOW, "names a user, and so needs --follow-password-file too");
         } else if (url.user().isEmpty() && passwordFile.isPresent()) {
-            fault.accept(Setting.FOLLOW_PASSWORD_FILE, "needs a user: --follow etcd://USER@HOST");
+            values.fault(Setting.FOLLOW_PASSWORD_FILE, "needs a user: --follow etcd://USER@HOST");
         }
         if (directory.isPresent() && (authority.isPresent() || certificate.isPresent() || key.isPresent())) {
-            fault.accept(
+            values.fault(
                     Setting.FOLLOW_CERTS,
                     "names all files: leave it out, or --follow-ca, --follow-cert and --follow-key");
         } else if (key.isPresent() && certificate.isEmpty()) {
-            fault.accept(Setting.FOLLOW_KEY, "needs --follow-cert too");
+            values.fault(Setting.FOLLOW_KEY, "needs --follow-cert too");
         }
     }
 

@@ -6,33 +6,30 @@ import dev.longboat.peers.Plan;
 import dev.longboat.peers.Ticket;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Reads the settings that make a server a node of a cluster. Confined to one thread.
 ///
 /// @param isEncrypted whether TLS is asked for
-/// @param fault is told what is wrong with a setting
-record NodeReading(Map<Setting, Given> given, boolean isEncrypted, boolean isFront, BiConsumer<Setting, String> fault) {
+record NodeReading(SettingValues values, boolean isEncrypted, boolean isFront) {
     /// The settings that mean nothing without an entrance.
     static final List<Setting> OF_ANY_NODE =
             List.of(Setting.PEER_ADDRESS, Setting.PEER_LISTEN, Setting.CLIENT_ADDRESS, Setting.CLUSTER_SECRET_FILE);
 
     /// Returns the node; empty when a setting is wrong, or when none is given.
     Optional<NodeConfig> node() {
-        Optional<Address> address = read(Setting.PEER_ADDRESS, Address::parse);
-        Optional<Address> listenAddress = read(Setting.PEER_LISTEN, Address::parse);
-        Optional<Address> clientAddress = read(Setting.CLIENT_ADDRESS, NodeReading::reachable);
-        Optional<Path> secretFile = read(Setting.CLUSTER_SECRET_FILE, Path::of);
-        boolean joinsBySecret = secretFile.isPresent() && has(Setting.JOIN) && !has(Setting.CLUSTER);
-        Optional<Entrance> entrance = (isFront || joinsBySecret) && !has(Setting.TICKET) ? uninvited() : entrance();
+        Optional<Address> address = values.readIfSet(Setting.PEER_ADDRESS, Address::parse);
+        Optional<Address> listenAddress = values.readIfSet(Setting.PEER_LISTEN, Address::parse);
+        Optional<Address> clientAddress = values.readIfSet(Setting.CLIENT_ADDRESS, NodeReading::reachable);
+        Optional<Path> secretFile = values.readIfSet(Setting.CLUSTER_SECRET_FILE, Path::of);
+        boolean joinsBySecret = secretFile.isPresent() && values.has(Setting.JOIN) && !values.has(Setting.CLUSTER);
+        Optional<Entrance> entrance =
+                (isFront || joinsBySecret) && !values.has(Setting.TICKET) ? uninvited() : entrance();
         if (secretFile.isPresent()
                 && !isEncrypted
                 && entrance.filter(it -> !it.isSecure()).isPresent()) {
-            fault.accept(Setting.CLUSTER_SECRET_FILE, "needs TLS: add --secure, or --tls-cert and --tls-key");
+            values.fault(Setting.CLUSTER_SECRET_FILE, "needs TLS: add --secure, or --tls-cert and --tls-key");
         }
 
         return entrance.map(it -> new NodeConfig(it, address, listenAddress, clientAddress, secretFile));
@@ -47,30 +44,31 @@ record NodeReading(Map<Setting, Given> given, boolean isEncrypted, boolean isFro
     }
 
     private Optional<Entrance> entrance() {
-        boolean isListed = has(Setting.NODE) || has(Setting.CLUSTER);
-        boolean isInvited = has(Setting.JOIN) || has(Setting.TICKET);
+        boolean isListed = values.has(Setting.NODE) || values.has(Setting.CLUSTER);
+        boolean isInvited = values.has(Setting.JOIN) || values.has(Setting.TICKET);
         if (isListed && isInvited) {
-            fault.accept(
-                    has(Setting.JOIN) ? Setting.JOIN : Setting.TICKET,
+            values.fault(
+                    values.has(Setting.JOIN) ? Setting.JOIN : Setting.TICKET,
                     "goes without --node and --cluster: the ticket has the name");
-        } else if (isListed && hasBoth(Setting.NODE, Setting.CLUSTER)) {
-            return read(Setting.CLUSTER, Plan::parse)
-                    .flatMap(plan -> read(Setting.NODE, name -> new Entrance.Listed(name, plan, isEncrypted)));
-        } else if (isInvited && hasBoth(Setting.JOIN, Setting.TICKET)) {
+        } else if (isListed && values.hasBoth(Setting.NODE, Setting.CLUSTER)) {
+            return values.readIfSet(Setting.CLUSTER, Plan::parse)
+                    .flatMap(plan ->
+                            values.readIfSet(Setting.NODE, name -> new Entrance.Listed(name, plan, isEncrypted)));
+        } else if (isInvited && values.hasBoth(Setting.JOIN, Setting.TICKET)) {
             return invited();
         } else if (!isListed && !isInvited) {
             OF_ANY_NODE.stream()
-                    .filter(this::has)
-                    .forEach(setting -> fault.accept(setting, "needs --node and --cluster, or --join and --ticket"));
+                    .filter(values::has)
+                    .forEach(setting -> values.fault(setting, "needs --node and --cluster, or --join and --ticket"));
         }
         return Optional.empty();
     }
 
     private Optional<Entrance> invited() {
-        Optional<Address> issuer = read(Setting.JOIN, Address::parse);
-        Optional<Ticket> ticket = read(Setting.TICKET, Ticket::parse);
+        Optional<Address> issuer = values.readIfSet(Setting.JOIN, Address::parse);
+        Optional<Ticket> ticket = values.readIfSet(Setting.TICKET, Ticket::parse);
         if (isEncrypted && ticket.isPresent() && ticket.get().fingerprint().isEmpty()) {
-            fault.accept(Setting.TICKET, "is for a cluster without TLS: leave out --secure and the settings of --tls");
+            values.fault(Setting.TICKET, "is for a cluster without TLS: leave out --secure and the settings of --tls");
         }
         return issuer.flatMap(at -> ticket.map(shown -> new Entrance.Invited(at, shown, isFront)));
     }
@@ -78,28 +76,28 @@ record NodeReading(Map<Setting, Given> given, boolean isEncrypted, boolean isFro
     /// Returns the entrance of a node that needs no ticket: a front without TLS, or any node with
     /// the cluster secret.
     private Optional<Entrance> uninvited() {
-        if (!has(Setting.JOIN) || has(Setting.CLUSTER)) {
-            fault.accept(
+        if (!values.has(Setting.JOIN) || values.has(Setting.CLUSTER)) {
+            values.fault(
                     Setting.FRONT, "needs --join with the address at which nodes reach a member, and no --cluster");
             return Optional.empty();
         }
-        if (isEncrypted && !has(Setting.CLUSTER_SECRET_FILE)) {
-            fault.accept(
+        if (isEncrypted && !values.has(Setting.CLUSTER_SECRET_FILE)) {
+            values.fault(
                     Setting.FRONT,
                     "needs --ticket if there is TLS; get one from: lbclient cluster add NAME. Or give it --cluster-secret-file");
             return Optional.empty();
         }
-        Optional<List<Address>> members = read(Setting.JOIN, NodeReading::addresses);
-        if (has(Setting.NODE)) {
+        Optional<List<Address>> members = values.readIfSet(Setting.JOIN, NodeReading::addresses);
+        if (values.has(Setting.NODE)) {
             return members.flatMap(
-                    at -> read(Setting.NODE, name -> new Entrance.Invited(at, blankTicket(name), isFront)));
+                    at -> values.readIfSet(Setting.NODE, name -> new Entrance.Invited(at, blankTicket(name), isFront)));
         }
         if (!isFront) {
-            fault.accept(Setting.JOIN, "needs --node with a name that no other node has, or --ticket");
+            values.fault(Setting.JOIN, "needs --node with a name that no other node has, or --ticket");
             return Optional.empty();
         }
         if (!members.orElse(List.of()).stream().allMatch(NodeConfig::isLoopback)) {
-            fault.accept(Setting.FRONT, "needs --node with a name that no other node has, if it joins another machine");
+            values.fault(Setting.FRONT, "needs --node with a name that no other node has, if it joins another machine");
         }
         return members.map(at -> Entrance.front(nameOfFront(), at));
     }
@@ -114,35 +112,6 @@ record NodeReading(Map<Setting, Given> given, boolean isEncrypted, boolean isFro
 
     /// Fronts of one machine differ by their ports, so the first port makes a name.
     private String nameOfFront() {
-        return "front"
-                + text(Setting.PORT)
-                        .map(ports -> "-" + ports.split("\\D", -1)[0])
-                        .orElse("");
-    }
-
-    private boolean hasBoth(Setting one, Setting other) {
-        if (has(one) != has(other)) {
-            fault.accept(has(one) ? one : other, "needs " + (has(one) ? other : one).option() + " too");
-        }
-        return has(one) && has(other);
-    }
-
-    private boolean has(Setting setting) {
-        return text(setting).isPresent();
-    }
-
-    private Optional<String> text(Setting setting) {
-        return Optional.ofNullable(given.get(setting))
-                .map(Given::text)
-                .filter(text -> !text.equals(setting.fallback()));
-    }
-
-    private <T> Optional<T> read(Setting setting, Function<String, T> parse) {
-        try {
-            return text(setting).map(parse);
-        } catch (IllegalArgumentException e) {
-            fault.accept(setting, "cannot be used: " + e.getMessage());
-            return Optional.empty();
-        }
+        return values.has(Setting.PORT) ? "front-" + values.text(Setting.PORT).split("\\D", -1)[0] : "front";
     }
 }

@@ -1,7 +1,7 @@
 package dev.longboat.server.config;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -32,42 +32,25 @@ public final class ServerCommand {
     /// Returns the command that starts a server, with all subcommands.
     public static CommandSpec spec() {
         CommandSpec server = start();
-        CommandSpec config = command("config", "Looks at the configuration without starting anything.");
-        config.addSubcommand("check", command("check", "Says whether the configuration is fine, or every fault."));
-        config.addSubcommand("print", command("print", "Prints what every setting is, and where it comes from."));
-        server.addSubcommand("config", config);
-        server.addSubcommand(
-                "init-backups",
-                command("init-backups", "Makes a new place of --backup-to ready for backups. Run it once."));
-        server.addSubcommand(
-                "dump", command("dump", "Describes the files of a data directory; start no server on it meanwhile."));
-        server.addSubcommand(
-                "verify", command("verify", "Reads everything in a data directory against its checksums."));
-        CommandSpec doctor = command("doctor", "Explains what is wrong with a data directory, and what can be done.");
-        doctor.addOption(OptionSpec.builder(REPAIR_OPTION)
-                .arity("0")
-                .type(boolean.class)
-                .description("remove what belongs to nothing, cut off a torn tail; never what was durable")
-                .build());
-        server.addSubcommand("doctor", doctor);
-        CommandSpec recover = command(
-                "recover", "Makes a single store from a damaged store or a stopped node, which stays as it is.");
-        recover.addOption(OptionSpec.builder(TO_OPTION)
-                .paramLabel("NEW_DIR")
-                .arity("1")
-                .type(String.class)
-                .description("where the store is made: a new or empty directory")
-                .build());
-        recover.addOption(OptionSpec.builder(REVISION_BUMP_OPTION)
-                .paramLabel("N")
-                .arity("1")
-                .type(String.class)
-                .description(
-                        "move the revision on by N, which must exceed the number of lost changes (without it: to the microseconds since 1970)")
-                .build());
-        recover.usageMessage()
+        CommandSpec config = add(server, "config", "Looks at the configuration without starting anything.");
+        add(config, "check", "Says whether the configuration is fine, or every fault.");
+        add(config, "print", "Prints what every setting is, and where it comes from.");
+        add(server, "init-backups", "Makes a new place of --backup-to ready for backups. Run it once.");
+        add(server, "dump", "Describes the files of a data directory; start no server on it meanwhile.");
+        add(server, "verify", "Reads everything in a data directory against its checksums.");
+        add(server, "doctor", "Explains what is wrong with a data directory, and what can be done.")
+                .addOption(flag(
+                        REPAIR_OPTION, "remove what belongs to nothing, cut off a torn tail; never what was durable"));
+        add(server, "recover", "Makes a single store from a damaged store or a stopped node, which stays as it is.")
+                .addOption(valued(TO_OPTION, "NEW_DIR", "where the store is made: a new or empty directory")
+                        .build())
+                .addOption(valued(
+                                REVISION_BUMP_OPTION,
+                                "N",
+                                "move the revision on by N, which must exceed the number of lost changes (without it: to the microseconds since 1970)")
+                        .build())
+                .usageMessage()
                 .footer("", "With --backup-to, it takes good bytes from those backups. More in docs/damage.md.");
-        server.addSubcommand("recover", recover);
         server.usageMessage()
                 .customSynopsis(
                         "lbserver [OPTION]...",
@@ -92,6 +75,13 @@ public final class ServerCommand {
         return server;
     }
 
+    /// Adds a subcommand, and returns it.
+    private static CommandSpec add(CommandSpec parent, String name, String description) {
+        CommandSpec command = command(name, description);
+        parent.addSubcommand(name, command);
+        return command;
+    }
+
     private static CommandSpec command(String name, String description) {
         CommandSpec command = CommandSpec.create().name(name);
         command.parser().collectErrors(true); // So that they are told with the other faults.
@@ -101,12 +91,9 @@ public final class ServerCommand {
                 .commandListHeading("%nCommands that start no server:%n")
                 .width(100)
                 .sortOptions(false);
-        command.addOption(OptionSpec.builder(CONFIG_OPTION)
-                .paramLabel("FILE")
-                .arity("1")
-                .type(String.class)
-                .description("configuration file, YAML; variable " + Environment.CONFIG_VARIABLE)
-                .build());
+        command.addOption(
+                valued(CONFIG_OPTION, "FILE", "configuration file, YAML; variable " + Environment.CONFIG_VARIABLE)
+                        .build());
         for (Setting setting : Setting.values()) {
             command.addOption(option(setting));
         }
@@ -118,33 +105,41 @@ public final class ServerCommand {
     }
 
     private static OptionSpec option(Setting setting) {
-        OptionSpec.Builder option = OptionSpec.builder(setting.option());
         if (setting.parameter().isEmpty()) {
-            return option.arity("0")
-                    .type(boolean.class)
-                    .description(setting.description())
-                    .build();
+            return flag(setting.option(), setting.description());
         }
-        if (setting.isList()) {
-            option.type(List.class).auxiliaryTypes(String.class);
-        } else {
-            option.type(String.class);
-        }
-        return option.paramLabel(setting.parameter())
-                .arity("1")
-                .description(setting.description() + " (" + setting.fallback() + ")")
+        OptionSpec.Builder option =
+                valued(setting.option(), setting.parameter(), setting.description() + " (" + setting.fallback() + ")");
+        return (setting.isList() ? option.type(List.class).auxiliaryTypes(String.class) : option).build();
+    }
+
+    private static OptionSpec flag(String name, String description) {
+        return OptionSpec.builder(name)
+                .arity("0")
+                .type(boolean.class)
+                .description(description)
                 .build();
+    }
+
+    private static OptionSpec.Builder valued(String name, String label, String description) {
+        return OptionSpec.builder(name)
+                .paramLabel(label)
+                .arity("1")
+                .type(String.class)
+                .description(description);
     }
 
     /// Describes everything that is wrong with a command line.
     public static List<String> faults(ParseResult parsed) {
-        List<String> faults = new ArrayList<>();
-        for (ParseResult level = parsed; ; level = level.subcommand()) {
-            level.errors().forEach(error -> faults.addAll(faults(error)));
-            if (!level.hasSubcommand()) {
-                return faults;
-            }
-        }
+        return levels(parsed).stream()
+                .flatMap(level -> level.errors().stream())
+                .flatMap(error -> faults(error).stream())
+                .toList();
+    }
+
+    /// Returns what a command line gives to the program, and then to each subcommand.
+    public static List<ParseResult> levels(ParseResult parsed) {
+        return Stream.iterate(parsed, Objects::nonNull, ParseResult::subcommand).toList();
     }
 
     private static List<String> faults(Exception e) {

@@ -14,7 +14,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
@@ -65,7 +64,7 @@ public record SiteConfig(
                     isEncrypted(broker) ? Optional.of(new BrokerOptions.Tls(authorities(), own())) : Optional.empty();
             return new BrokerOptions(host(broker), port, topic, tls, login());
         } catch (IOException | GeneralSecurityException e) {
-            throw new ConfigException(List.of("the files for the broker cannot be used: " + FileErrors.describe(e)));
+            throw new ConfigException("the files for the broker cannot be used: " + FileErrors.describe(e));
         }
     }
 

@@ -14,48 +14,39 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Reads the settings that make a server a site. Confined to one thread.
 ///
 /// @param isInsecure whether a broker of another machine may be used without TLS
-/// @param fault is told what is wrong with a setting
-public record SiteReading(Map<Setting, Given> given, boolean isInsecure, BiConsumer<Setting, String> fault) {
+public record SiteReading(SettingValues values, boolean isInsecure) {
     private static final int PORT_MAX = 65_535;
     private static final List<Setting> OF_TLS = List.of(Setting.MQTT_CA, Setting.MQTT_CERT, Setting.MQTT_KEY);
 
     /// Returns the site; empty when a setting is wrong, or when none is given.
     public Optional<SiteConfig> site() {
-        if (!has(Setting.SITE)) {
+        if (!values.has(Setting.SITE)) {
             EnumSet.range(Setting.SITE, Setting.MQTT_KEY).stream()
-                    .filter(this::has)
-                    .forEach(setting -> fault.accept(setting, "needs --site too"));
+                    .filter(values::has)
+                    .forEach(setting -> values.fault(setting, "needs --site too"));
             return Optional.empty();
         }
-        Optional<String> name = read(Setting.SITE, Rank::checkSite);
-        Optional<URI> broker = read(Setting.MQTT, this::broker);
-        Optional<String> topic = read(Setting.MQTT_TOPIC, BrokerOptions::checkTopic);
-        Optional<String> clientId =
-                has(Setting.MQTT_CLIENT_ID) ? read(Setting.MQTT_CLIENT_ID, SiteReading::clientId) : Optional.empty();
-        Optional<Share> share = has(Setting.SHARE) ? read(Setting.SHARE, SiteReading::share) : Optional.of(Share.ALL);
-        Optional<Duration> heartbeat = read(
+        Optional<String> name = values.read(Setting.SITE, Rank::checkSite);
+        Optional<URI> broker = values.read(Setting.MQTT, this::broker);
+        Optional<String> topic = values.read(Setting.MQTT_TOPIC, BrokerOptions::checkTopic);
+        Optional<String> clientId = values.readIfSet(Setting.MQTT_CLIENT_ID, SiteReading::clientId);
+        Optional<Share> share =
+                values.has(Setting.SHARE) ? values.read(Setting.SHARE, SiteReading::share) : Optional.of(Share.ALL);
+        Optional<Duration> heartbeat = values.read(
                 Setting.SITE_HEARTBEAT,
                 text -> SiteOptions.checkHeartbeat(Durations.parse(text).orElse(Duration.ZERO)));
-        Optional<Path> keys = path(Setting.SITE_KEYS);
+        Optional<Path> keys = values.readIfSet(Setting.SITE_KEYS, Path::of);
         Map<Setting, Path> files = files(broker);
-        return Stream.of(name, broker, topic, share, heartbeat).allMatch(Optional::isPresent)
-                ? Optional.of(new SiteConfig(
-                        name.orElseThrow(),
-                        broker.orElseThrow(),
-                        topic.orElseThrow(),
-                        clientId,
-                        share.orElseThrow(),
-                        heartbeat.orElseThrow(),
-                        keys,
-                        files))
-                : Optional.empty();
+        if (name.isEmpty() || broker.isEmpty() || topic.isEmpty() || share.isEmpty() || heartbeat.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new SiteConfig(
+                name.get(), broker.get(), topic.get(), clientId, share.get(), heartbeat.get(), keys, files));
     }
 
     private URI broker(String text) {
@@ -94,39 +85,15 @@ public record SiteReading(Map<Setting, Given> given, boolean isInsecure, BiConsu
     }
 
     private Map<Setting, Path> files(Optional<URI> broker) {
-        if (has(Setting.MQTT_CERT) != has(Setting.MQTT_KEY)) {
-            boolean hasKey = has(Setting.MQTT_KEY);
-            fault.accept(
-                    hasKey ? Setting.MQTT_KEY : Setting.MQTT_CERT,
-                    "needs --mqtt-" + (hasKey ? "cert" : "key") + " too");
-        }
+        boolean _ = values.hasBoth(Setting.MQTT_CERT, Setting.MQTT_KEY);
         if (broker.filter(it -> !SiteConfig.isEncrypted(it)).isPresent()) {
-            OF_TLS.stream().filter(this::has).forEach(setting -> fault.accept(setting, "needs a broker with mqtts://"));
+            OF_TLS.stream()
+                    .filter(values::has)
+                    .forEach(setting -> values.fault(setting, "needs a broker with mqtts://"));
         }
         Map<Setting, Path> files = new EnumMap<>(Setting.class);
         Stream.concat(OF_TLS.stream(), Stream.of(Setting.MQTT_LOGIN))
-                .forEach(setting -> path(setting).ifPresent(file -> files.put(setting, file)));
+                .forEach(setting -> values.readIfSet(setting, Path::of).ifPresent(file -> files.put(setting, file)));
         return files;
-    }
-
-    private Optional<Path> path(Setting setting) {
-        return has(setting) ? read(setting, Path::of) : Optional.empty();
-    }
-
-    private boolean has(Setting setting) {
-        return !text(setting).equals(setting.fallback());
-    }
-
-    private String text(Setting setting) {
-        return Optional.ofNullable(given.get(setting)).map(Given::text).orElse(setting.fallback());
-    }
-
-    private <T> Optional<T> read(Setting setting, Function<String, T> parse) {
-        try {
-            return Optional.of(parse.apply(text(setting)));
-        } catch (IllegalArgumentException e) {
-            fault.accept(setting, "cannot be used: " + e.getMessage());
-            return Optional.empty();
-        }
     }
 }

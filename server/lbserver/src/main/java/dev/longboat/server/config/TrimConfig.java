@@ -6,9 +6,7 @@ import dev.longboat.api.TrimSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /// What a start asks of the store's [TrimSettings], and of its rules for prefixes. Immutable.
 ///
@@ -18,56 +16,50 @@ import java.util.function.BiConsumer;
 /// @param rules in the order of their prefixes; absent to leave them as they are
 public record TrimConfig(
         Optional<Retention> history, Optional<Boolean> dropsDeletedKeys, Optional<List<RetentionRule>> rules) {
-    /// Reads the settings.
-    ///
-    /// @param fault is told what is wrong with a setting
-    public static TrimConfig read(Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
+    public static TrimConfig read(SettingValues values) {
         return new TrimConfig(
-                text(given, Setting.ETCD_HISTORY).flatMap(text -> history(text, fault)),
-                text(given, Setting.DELETED_KEYS).flatMap(text -> drops(text, given.containsKey(Setting.SITE), fault)),
-                text(given, Setting.RETENTION_FOR).map(text -> rules(text, given, fault)));
+                asked(values, Setting.ETCD_HISTORY).flatMap(text -> history(text, values)),
+                asked(values, Setting.DELETED_KEYS).map(text -> drops(text, values)),
+                asked(values, Setting.RETENTION_FOR).map(text -> rules(text, values)));
     }
 
-    private static List<RetentionRule> rules(
-            String text, Map<Setting, Given> given, BiConsumer<Setting, String> fault) {
+    private static List<RetentionRule> rules(String text, SettingValues values) {
         try {
             List<RetentionRule> rules = RetentionRule.checked(
                     RetentionText.parseRules(text),
-                    text(given, Setting.RETENTION).flatMap(RetentionText::parse).orElse(Retention.all()));
-            if (!rules.isEmpty() && text(given, Setting.SITE).isPresent()) {
-                fault.accept(Setting.RETENTION_FOR, "is refused: a site must keep one history for the other sites");
+                    asked(values, Setting.RETENTION)
+                            .flatMap(RetentionText::parse)
+                            .orElse(Retention.all()));
+            if (!rules.isEmpty() && asked(values, Setting.SITE).isPresent()) {
+                values.fault(Setting.RETENTION_FOR, "is refused: a site must keep one history for the other sites");
             }
             return rules;
         } catch (IllegalArgumentException e) {
-            fault.accept(Setting.RETENTION_FOR, "is refused: " + e.getMessage());
+            values.fault(Setting.RETENTION_FOR, "is refused: " + e.getMessage());
             return List.of();
         }
     }
 
-    private static Optional<String> text(Map<Setting, Given> given, Setting setting) {
-        return Optional.ofNullable(given.get(setting))
-                .map(Given::text)
-                .filter(text -> !text.equalsIgnoreCase(setting.fallback()));
+    private static Optional<String> asked(SettingValues values, Setting setting) {
+        return Optional.of(values.text(setting)).filter(text -> !text.equalsIgnoreCase(setting.fallback()));
     }
 
-    private static Optional<Retention> history(String text, BiConsumer<Setting, String> fault) {
+    private static Optional<Retention> history(String text, SettingValues values) {
         Optional<Retention> history = RetentionText.parse(text).filter(kept -> !(kept instanceof Retention.Versions));
         if (history.isEmpty()) {
-            fault.accept(
-                    Setting.ETCD_HISTORY,
-                    "is \"" + text + "\", not all or a time of whole seconds such as 1s, 90m, 24h or 30d");
+            values.wrong(Setting.ETCD_HISTORY, "not all or a time of whole seconds such as 1s, 90m, 24h or 30d");
         }
         return history;
     }
 
-    private static Optional<Boolean> drops(String text, boolean isSite, BiConsumer<Setting, String> fault) {
+    private static boolean drops(String text, SettingValues values) {
         String word = text.toLowerCase(Locale.ROOT);
         if (!word.equals("keep") && !word.equals("drop")) {
-            fault.accept(Setting.DELETED_KEYS, "is \"" + text + "\", not keep, drop or as-is");
-        } else if (isSite && word.equals("drop")) {
-            fault.accept(Setting.DELETED_KEYS, "is drop, but a site must keep deleted keys for the other sites");
+            values.wrong(Setting.DELETED_KEYS, "not keep, drop or as-is");
+        } else if (values.isGiven(Setting.SITE) && word.equals("drop")) {
+            values.fault(Setting.DELETED_KEYS, "is drop, but a site must keep deleted keys for the other sites");
         }
-        return Optional.of(word.equals("drop"));
+        return word.equals("drop");
     }
 
     /// Returns settings with what this asks for.

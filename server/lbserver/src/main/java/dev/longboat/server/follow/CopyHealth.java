@@ -58,14 +58,11 @@ public final class CopyHealth implements HealthCheck {
         CopyStatus status = store.localStatus(prefix);
         String why =
                 status.trouble().map(it -> " " + HealthFinding.sentence(it)).orElse("");
+        String text = prefix.toStringUtf8();
+        String copy = "The live copy of etcd " + (prefix.isEmpty() ? "" : "with the prefix " + text + " ");
         return state(prefix, status)
                 .map(it -> new HealthFinding(
-                        ConditionType.ETCD_COPY_STALLED,
-                        prefix.toStringUtf8(),
-                        "The live copy of etcd "
-                                + (prefix.isEmpty() ? "" : "with the prefix " + prefix.toStringUtf8() + " ") + it + "."
-                                + why,
-                        nextStep(prefix, status)));
+                        ConditionType.ETCD_COPY_STALLED, text, copy + it + "." + why, nextStep(prefix, status)));
     }
 
     private String nextStep(ByteString prefix, CopyStatus status) {

@@ -41,12 +41,9 @@ public record EtcdFiles(FollowConfig config) implements ServerFollower.Connector
     @Override
     public EtcdConnection connect() throws IOException {
         try {
-            return new EtcdConnection(
-                    config.url(),
-                    password(),
-                    config.usesTls() ? Optional.of(this::tls) : Optional.empty(),
-                    "--follow",
-                    layout().equals(Optional.of(K3S)) ? K3S_HINT : "");
+            Optional<EtcdTls.Reader> tls = config.usesTls() ? Optional.of(this::tls) : Optional.empty();
+            String hint = layout().equals(Optional.of(K3S)) ? K3S_HINT : "";
+            return new EtcdConnection(config.url(), password(), tls, "--follow", hint);
         } catch (IOException e) {
             throw new IOException(FileErrors.describe(e), e);
         }
@@ -117,7 +114,7 @@ public record EtcdFiles(FollowConfig config) implements ServerFollower.Connector
     EtcdTls tls() throws IOException {
         Named files = named();
         if (config.directory().isEmpty() || files.certificate().isPresent()) {
-            return tls(files.authority(), files.certificate(), files.key());
+            return tls(files);
         }
         Path directory = config.directory().get();
 
@@ -130,15 +127,16 @@ public record EtcdFiles(FollowConfig config) implements ServerFollower.Connector
         }
     }
 
-    private static EtcdTls tls(Optional<Path> authority, Optional<Path> certificate, Optional<Path> key)
-            throws IOException {
-        List<X509Certificate> trusted =
-                authority.isEmpty() ? List.of() : Certificates.read(rereadable(authority.get()));
-        if (certificate.isEmpty()) {
+    private static EtcdTls tls(Named files) throws IOException {
+        List<X509Certificate> trusted = files.authority().isEmpty()
+                ? List.of()
+                : Certificates.read(rereadable(files.authority().get()));
+        if (files.certificate().isEmpty()) {
             return new EtcdTls(Optional.empty(), List.of(), trusted);
         }
+        Path certificate = rereadable(files.certificate().get());
         KeyedCertificate own =
-                KeyedCertificate.read(rereadable(certificate.get()), rereadable(key.orElse(certificate.get())));
+                KeyedCertificate.read(certificate, rereadable(files.key().orElse(certificate)));
         return new EtcdTls(Optional.of(own.key()), own.chain(), trusted);
     }
 

@@ -18,9 +18,9 @@ import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.TlsFiles;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 
 /// The live copy of `--follow`, from the start of a store to its end. Safe for concurrent use.
 public final class RunningCopy implements AutoCloseable {
@@ -74,7 +74,7 @@ public final class RunningCopy implements AutoCloseable {
         Optional<String> fault =
                 lack.or(() -> status.stored().isEmpty() ? new EtcdFiles(config).fault() : Optional.empty());
         if (fault.isPresent() && server.node().isEmpty()) {
-            throw new ConfigException(List.of(fault.get()));
+            throw new ConfigException(fault.get());
         }
         need.ifPresent(_ -> access.requireUsers());
         return Optional.of(new RunningCopy(config, store, access, lack));
@@ -117,12 +117,10 @@ public final class RunningCopy implements AutoCloseable {
     /// Begins to follow, whenever this node leads.
     public void start(Membership membership) {
         Set<NodeState.Role> leading = Set.of(NodeState.Role.ALONE, NodeState.Role.LEADER);
-        ServerFollower follower = new ServerFollower(
-                LOG,
-                store,
-                ByteString.copyFromUtf8(config.prefix()),
-                this::connect,
-                () -> !isClosed && leading.contains(membership.here().getRole()));
+        BooleanSupplier leads =
+                () -> !isClosed && leading.contains(membership.here().getRole());
+        ServerFollower follower =
+                new ServerFollower(LOG, store, ByteString.copyFromUtf8(config.prefix()), this::connect, leads);
         thread = Optional.of(Thread.ofPlatform().daemon().name("lb-follow").start(() -> {
             try {
                 follower.run();

@@ -116,11 +116,8 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
         } catch (EtcdException e) {
             boolean isUnknown = e.kind() == EtcdException.Kind.UNAVAILABLE;
             audit.accept(isUnknown ? "got no answer" : "was refused");
-            throw isUnknown
-                    ? new RefusedException(
-                            Failure.of(ErrorReason.CONFLICT, e.getMessage() + "; repeat it for a new plan")
-                                    .perhapsApplied())
-                    : e;
+            Failure unknown = Failure.of(ErrorReason.CONFLICT, e.getMessage() + "; repeat it for a new plan");
+            throw isUnknown ? new RefusedException(unknown.perhapsApplied()) : e;
         }
     }
 

@@ -23,6 +23,7 @@ import io.grpc.BindableService;
 import io.grpc.Grpc;
 import io.grpc.ServerServiceDefinition;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 
 /// Offers a [WriteBack] to `lbclient`. Its calls wait for etcd, and so take turns on one thread.
 /// Safe for concurrent use.
@@ -43,17 +44,12 @@ public final class WriteBackService implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         ReceivedMarshaller<BytesValue> requests = ReceivedMarshaller.received(BytesValue.parser());
+        UnaryMethod<BytesValue> probe = new UnaryMethod<>(
+                resources, (_, responder) -> responder.answer(Reply.of(BytesValue.getDefaultInstance())));
+        UnaryMethod<BytesValue> prefix = inTurn((_, _) -> ByteString.copyFromUtf8(etcd.prefix()));
         return new ServiceAssembly(WriteBackGrpc.getServiceDescriptor())
-                .method(
-                        WriteBackGrpc.getProbeMethod(),
-                        requests,
-                        new UnaryMethod<>(
-                                resources,
-                                (_, responder) -> responder.answer(Reply.of(BytesValue.getDefaultInstance()))))
-                .method(
-                        WriteBackGrpc.getPrefixMethod(),
-                        requests,
-                        inTurn((_, _) -> ByteString.copyFromUtf8(etcd.prefix())))
+                .method(WriteBackGrpc.getProbeMethod(), requests, probe)
+                .method(WriteBackGrpc.getPrefixMethod(), requests, prefix)
                 .method(WriteBackGrpc.getCheckMethod(), requests, inTurn(this::check))
                 .method(WriteBackGrpc.getTxnMethod(), requests, (call, headers) -> {
                     Origin from = Origin.of(call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
@@ -80,11 +76,9 @@ public final class WriteBackService implements BindableService {
     private ByteString transact(Principal by, Origin from, ByteString request) {
         try {
             TxnResponse response = etcd.transact(by, from, TxnRequest.parseFrom(request));
-            if (response.getSerializedSize() > RESPONSE_BYTES_MAX
-                    && response.getResponsesList().stream()
-                                    .mapToInt(it -> it.getResponseRange().getKvsCount())
-                                    .sum()
-                            > 1) {
+            IntStream pairs = response.getResponsesList().stream()
+                    .mapToInt(it -> it.getResponseRange().getKvsCount());
+            if (response.getSerializedSize() > RESPONSE_BYTES_MAX && pairs.sum() > 1) {
                 throw tooLarge("etcd's response is larger than max");
             }
             return response.toByteString();

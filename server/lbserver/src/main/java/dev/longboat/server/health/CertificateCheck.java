@@ -89,14 +89,13 @@ public record CertificateCheck(
         tls.filter(_ -> own.isEmpty())
                 .map(it -> it.lostByRenewal(config.publicNames()))
                 .filter(lost -> !lost.isEmpty())
-                .ifPresent(
-                        lost -> found.add(
-                                new HealthFinding(
-                                        ConditionType.CERTIFICATE_NOT_RENEWED,
-                                        Setting.TLS_CERT.option(),
-                                        "The new certificate is in use, but clients may refuse it. Unlike an earlier one, it comes without "
-                                                + String.join(" and ", lost) + ".",
-                                        "Give --tls-cert all names and the whole chain, such as fullchain.pem. If the change is intended, restart the server.")));
+                .ifPresent(lost -> found.add(new HealthFinding(
+                        ConditionType.CERTIFICATE_NOT_RENEWED,
+                        Setting.TLS_CERT.option(),
+                        "The new certificate is in use, but clients may refuse it. Unlike an earlier one, it comes"
+                                + " without " + String.join(" and ", lost) + ".",
+                        "Give --tls-cert all names and the whole chain, such as fullchain.pem. If the change is"
+                                + " intended, restart the server.")));
         clients().stream().flatMap(use -> judge(use, now).stream()).forEach(found::add);
         return found;
     }
@@ -172,22 +171,18 @@ public record CertificateCheck(
     private static List<Watched> chain(String role, Setting setting, List<X509Certificate> file) {
         List<Watched> links = given(role, setting, Certificates.path(file));
         String nextStep = replace(setting) + " If nobody relies on this one, remove it from the file.";
-        return Stream.concat(
-                        links.stream().limit(Tls.ESSENTIAL_LINKS),
-                        links.stream()
-                                .skip(Tls.ESSENTIAL_LINKS)
-                                .map(it -> new Watched(role, it.certificate(), it.name(), nextStep, Kind.AVOIDABLE)))
-                .toList();
+        Stream<Watched> higher = links.stream()
+                .skip(Tls.ESSENTIAL_LINKS)
+                .map(it -> new Watched(role, it.certificate(), it.name(), nextStep, Kind.AVOIDABLE));
+        return Stream.concat(links.stream().limit(Tls.ESSENTIAL_LINKS), higher).toList();
     }
 
     private static List<Watched> given(String role, Setting setting, List<X509Certificate> certificates) {
         return certificates.stream()
-                .map(it -> new Watched(
-                        role,
-                        it,
-                        "The certificate " + it.getSubjectX500Principal() + " in " + setting.option(),
-                        replace(setting),
-                        Kind.ESSENTIAL))
+                .map(it -> {
+                    String name = "The certificate " + it.getSubjectX500Principal() + " in " + setting.option();
+                    return new Watched(role, it, name, replace(setting), Kind.ESSENTIAL);
+                })
                 .toList();
     }
 
@@ -237,12 +232,10 @@ public record CertificateCheck(
                     "Check the clock of this machine."));
         }
         boolean isOver = now.isAfter(end);
+        ConditionType type =
+                isOver && isNeeded ? ConditionType.CERTIFICATE_INVALID : ConditionType.CERTIFICATE_EXPIRING;
         return isOver || (it.kind() != Kind.RENEWED && now.isAfter(end.minus(notice(it.certificate()))))
-                ? Optional.of(new HealthFinding(
-                        isOver && isNeeded ? ConditionType.CERTIFICATE_INVALID : ConditionType.CERTIFICATE_EXPIRING,
-                        it.name(),
-                        it.name() + expiry(end, now),
-                        it.nextStep()))
+                ? Optional.of(new HealthFinding(type, it.name(), it.name() + expiry(end, now), it.nextStep()))
                 : Optional.empty();
     }
 

@@ -22,22 +22,20 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
         List<HealthFinding> found = new ArrayList<>();
         boolean isDown = status.getHealth() == ClusterStatus.Health.DOWN;
         if (isDown) {
-            found.add(
-                    new HealthFinding(
-                            ConditionType.NO_LEADER,
-                            status.getVerdict().replaceFirst("^Down\\. ", ""),
-                            "Bring a majority of the voters back, each with its own directory. If their disks are lost, see docs/recovery.md."));
+            String nextStep =
+                    "Bring a majority of the voters back, each with its own directory. If their disks are lost,"
+                            + " see docs/recovery.md.";
+            found.add(new HealthFinding(
+                    ConditionType.NO_LEADER, status.getVerdict().replaceFirst("^Down\\. ", ""), nextStep));
+        } else {
+            String nextStep =
+                    "Start the voters that do not answer, and free space at those that lack it. Do not restart"
+                            + " the others: reads would stop too.";
+            status.getNodesList().stream()
+                    .flatMap(node -> NodeFaults.writeRefusal(node).stream())
+                    .findFirst()
+                    .ifPresent(refusal -> found.add(new HealthFinding(ConditionType.NO_LEADER, refusal, nextStep)));
         }
-        status.getNodesList().stream()
-                .flatMap(node -> NodeFaults.writeRefusal(node).stream())
-                .findFirst()
-                .filter(_ -> !isDown)
-                .ifPresent(
-                        refusal -> found.add(
-                                new HealthFinding(
-                                        ConditionType.NO_LEADER,
-                                        refusal,
-                                        "Start the voters that do not answer, and free space at those that lack it. Do not restart the others: reads would stop too.")));
         for (NodeState node : status.getNodesList()) {
             boolean isHere = node.getName().equals(status.getAnsweredBy());
             List<HealthFinding> own = isHere ? ofThisNode(node) : List.of();
@@ -67,24 +65,18 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
                             "Start it, or repair its network. If it is gone permanently, replace it, or run `lbclient cluster remove "
                                     + name + "`."));
         }
+        String nextStep = "Do not empty it yet. Stop it, save its data with `lbserver recover --data DIR --to NEW`, and"
+                + " then start it with an empty directory.";
         return NodeFaults.diverged(node)
-                .map(
-                        clause -> new HealthFinding(
-                                ConditionType.LEADER_LACKS_COMMITS,
-                                name,
-                                clause + ".",
-                                "Do not empty it yet. Stop it, save its data with `lbserver recover --data DIR --to NEW`, and then start it with an empty directory."))
+                .map(clause -> new HealthFinding(ConditionType.LEADER_LACKS_COMMITS, name, clause + ".", nextStep))
                 .or(() -> isExplained || node.getTrouble().isEmpty()
                         ? Optional.empty()
                         : Optional.of(unready(name, node.getTrouble())));
     }
 
     private static HealthFinding unready(String name, String trouble) {
-        return new HealthFinding(
-                ConditionType.NODE_UNREADY,
-                name,
-                trouble,
-                "Wait if it is catching up. Otherwise read its log, and check its disk and its network.");
+        String nextStep = "Wait if it is catching up. Otherwise read its log, and check its disk and its network.";
+        return new HealthFinding(ConditionType.NODE_UNREADY, name, trouble, nextStep);
     }
 
     private List<HealthFinding> ofThisNode(NodeState node) {
@@ -96,31 +88,24 @@ record ClusterCheck(Supplier<ClusterStatus> source, Supplier<String> afterDamage
                             + node.getDamage().getDescription() + ".",
                     afterDamage(node)));
         }
+        String ifDiffers = node.getDifference().getOutvoted()
+                ? "Stop it, keep its directory, and start it with an empty one."
+                : "Start all voters, and run `lbclient cluster compare` to learn which node is wrong.";
         NodeFaults.differs(node)
                 .ifPresent(
-                        clause -> found.add(
-                                new HealthFinding(
-                                        ConditionType.REPLICA_DIFFERS,
-                                        clause + ".",
-                                        node.getDifference().getOutvoted()
-                                                ? "Stop it, keep its directory, and start it with an empty one."
-                                                : "Start all voters, and run `lbclient cluster compare` to learn which node is wrong.")));
+                        clause -> found.add(new HealthFinding(ConditionType.REPLICA_DIFFERS, clause + ".", ifDiffers)));
+        String ifFormer = "If the caller is a node with the real data, stop this node before it takes more writes, and"
+                + " see docs/recovery.md. Otherwise stop the caller.";
         NodeFaults.formerMember(node)
                 .ifPresent(
-                        clause -> found.add(
-                                new HealthFinding(
-                                        ConditionType.FORMER_CLUSTER,
-                                        clause + ".",
-                                        "If the caller is a node with the real data, stop this node before it takes more writes, and see docs/recovery.md. Otherwise stop the caller.")));
+                        clause -> found.add(new HealthFinding(ConditionType.FORMER_CLUSTER, clause + ".", ifFormer)));
         List<String> warnings = NodeFaults.otherWarnings(node);
         if (!warnings.isEmpty()) {
-            found.add(
-                    new HealthFinding(
-                            ConditionType.NODE_WARNING,
-                            String.join(" ", warnings),
-                            node.getSlowDisk()
-                                    ? "Check its disk, and what else uses it."
-                                    : "Finish `lbclient cluster rotate-ca` if it has begun. Each node needs the present cluster secret, and must run only once."));
+            String nextStep = node.getSlowDisk()
+                    ? "Check its disk, and what else uses it."
+                    : "Finish `lbclient cluster rotate-ca` if it has begun. Each node needs the present cluster secret,"
+                            + " and must run only once.";
+            found.add(new HealthFinding(ConditionType.NODE_WARNING, String.join(" ", warnings), nextStep));
         }
         return found;
     }

@@ -114,14 +114,10 @@ public final class HealthMonitor implements AutoCloseable {
         try {
             runChecks();
         } catch (RuntimeException | Error e) {
-            Round before = last;
-            last = new Round(
-                    clock.monotonicNanos(),
-                    before.cluster(),
-                    Stream.concat(
-                                    before.findings().stream().filter(it -> it.type() != ConditionType.CHECK_FAILED),
-                                    Stream.of(failed("a round of checks", e)))
-                            .toList());
+            List<HealthFinding> findings = new ArrayList<>(last.findings());
+            findings.removeIf(it -> it.type() == ConditionType.CHECK_FAILED);
+            findings.add(failed("a round of checks", e));
+            last = new Round(clock.monotonicNanos(), last.cluster(), findings);
             log.note(last.findings());
         }
     }

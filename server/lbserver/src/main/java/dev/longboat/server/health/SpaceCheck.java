@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -55,13 +56,11 @@ public final class SpaceCheck implements HealthCheck {
 
     /// The walk over all rows is awaited for a moment, so that the first warning has its result.
     private static Measurement unmeasured(Store store, Clock clock) {
-        return new Measurement(
-                store::files,
-                clock::wallMillis,
-                walk -> CompletableFuture.runAsync(
-                                walk, Thread.ofPlatform().daemon().name("lb-measure")::start)
-                        .completeOnTimeout(null, 1, TimeUnit.SECONDS)
-                        .join());
+        Executor thread = Thread.ofPlatform().daemon().name("lb-measure")::start;
+        Executor awaited = walk -> CompletableFuture.runAsync(walk, thread)
+                .completeOnTimeout(null, 1, TimeUnit.SECONDS)
+                .join();
+        return new Measurement(store::files, clock::wallMillis, awaited);
     }
 
     @Override
@@ -88,14 +87,10 @@ public final class SpaceCheck implements HealthCheck {
                 finding(ConditionType.STORE_FULL, "The disk is full, so new values are refused.", space, false);
             case OVER_QUOTA ->
                 finding(ConditionType.STORE_FULL, "The quota is reached, so new values are refused.", space, true);
-            case NONE ->
-                isLow
-                        ? finding(
-                                ConditionType.SPACE_LOW,
-                                "Space is running out.",
-                                space,
-                                isQuotaAbove(space, LOW_PERCENT - HYSTERESIS_PERCENT))
-                        : List.of();
+            case NONE -> {
+                boolean isQuota = isQuotaAbove(space, LOW_PERCENT - HYSTERESIS_PERCENT);
+                yield isLow ? finding(ConditionType.SPACE_LOW, "Space is running out.", space, isQuota) : List.of();
+            }
         };
     }
 

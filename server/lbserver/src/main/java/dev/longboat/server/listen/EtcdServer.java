@@ -14,6 +14,7 @@ import dev.longboat.transport.ConnectionGate;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
+import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -61,13 +62,10 @@ public record EtcdServer(Listening listening, String url, GrpcServer grpc, Gatew
                     () -> ProcessMetrics.text() + metrics.get().text(),
                     session -> tls.flatMap(it -> it.user(session)),
                     session -> tls.orElseThrow().admits(session));
+            Optional<SslContext> encryption =
+                    tls.isPresent() ? Optional.of(tls.get().forHttp1()) : Optional.empty();
             Gateway gateway = new Gateway(
-                    resources,
-                    services,
-                    etcd.options(),
-                    pages,
-                    network.loops().serving(),
-                    tls.isPresent() ? Optional.of(tls.get().forHttp1()) : Optional.empty());
+                    resources, services, etcd.options(), pages, network.loops().serving(), encryption);
             ConnectionGate gate = network.gate().sharedWith(gateway::serve);
             GrpcServer grpc = network.startEtcd(config, listening, gate, services, resources, tls);
             return Optional.of(new EtcdServer(listening, url, grpc, gateway));
@@ -87,15 +85,12 @@ public record EtcdServer(Listening listening, String url, GrpcServer grpc, Gatew
         }
     }
 
-    /// Takes no new connection and no new call.
     @Override
     public void refuseNew() {
         grpc.refuseNew();
     }
 
     /// Waits for the calls in flight, then ends those that are left.
-    ///
-    /// @return whether all calls had ended in time
     @Override
     public boolean drain(Duration most) throws InterruptedException {
         long deadline = System.nanoTime() + most.toNanos();

@@ -128,9 +128,13 @@ public final class GrpcServer implements Listener {
 
     private static HealthStatusManager notServing(List<ServiceDescriptor> services) {
         HealthStatusManager health = new HealthStatusManager();
-        health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, ServingStatus.NOT_SERVING);
-        services.forEach(service -> health.setStatus(service.getName(), ServingStatus.NOT_SERVING));
+        setStatus(health, services, ServingStatus.NOT_SERVING);
         return health;
+    }
+
+    private static void setStatus(HealthStatusManager health, List<ServiceDescriptor> services, ServingStatus status) {
+        health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
+        services.forEach(service -> health.setStatus(service.getName(), status));
     }
 
     private static NettyServerBuilder builder(
@@ -235,12 +239,12 @@ public final class GrpcServer implements Listener {
             reflections().forEach(service -> builder.addService(reflecting.around(service)));
             around.forEach(builder::intercept);
             Server server = builder.build().start();
-            report(resources, reported);
+            Runnable report = () -> report(resources, reported);
+            report.run();
             if (resources.node().getRole() != NodeState.Role.ALONE) {
                 var _ = resources
                         .timer()
-                        .scheduleWithFixedDelay(
-                                () -> report(resources, reported), REPORT_MILLIS, REPORT_MILLIS, TimeUnit.MILLISECONDS);
+                        .scheduleWithFixedDelay(report, REPORT_MILLIS, REPORT_MILLIS, TimeUnit.MILLISECONDS);
             }
             return new GrpcServer(server, health, loops, listening);
         }
@@ -253,9 +257,7 @@ public final class GrpcServer implements Listener {
         /// Tells health checks whether this node is ready, and the statistics who leads.
         private void report(CallResources resources, List<ServiceDescriptor> reported) {
             NodeState node = resources.node();
-            ServingStatus status = node.getReady() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING;
-            health.setStatus(HealthStatusManager.SERVICE_NAME_ALL_SERVICES, status);
-            reported.forEach(service -> health.setStatus(service.getName(), status));
+            setStatus(health, reported, node.getReady() ? ServingStatus.SERVING : ServingStatus.NOT_SERVING);
             resources.statistics().noteLeader(node.getLeader());
             if (!node.getLeader().isEmpty()) {
                 resources.statistics().noteLedTerm(node.getTerm());
@@ -328,8 +330,6 @@ public final class GrpcServer implements Listener {
     }
 
     /// Waits for the calls in flight, then ends those that are left.
-    ///
-    /// @return whether all calls had ended in time
     @Override
     public boolean drain(Duration most) throws InterruptedException {
         boolean drained = server.awaitTermination(most.toMillis(), TimeUnit.MILLISECONDS);

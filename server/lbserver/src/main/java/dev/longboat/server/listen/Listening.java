@@ -87,7 +87,7 @@ public record Listening(List<InetSocketAddress> sockets, FreePorts free) {
                 if (name.equals("localhost")) {
                     addresses.add(InetAddress.ofLiteral("127.0.0.1"));
                     InetAddress six = InetAddress.ofLiteral("::1");
-                    if (isHere(six)) {
+                    if (canBind(new InetSocketAddress(six, 0))) {
                         addresses.add(six);
                     }
                 } else {
@@ -116,8 +116,13 @@ public record Listening(List<InetSocketAddress> sockets, FreePorts free) {
         }
     }
 
-    private static boolean isHere(InetAddress address) {
-        try (ServerSocket _ = new ServerSocket(0, 1, address)) {
+    /// Whether a server could listen on all of these addresses now.
+    public boolean isFree() {
+        return sockets.stream().allMatch(Listening::canBind);
+    }
+
+    private static boolean canBind(InetSocketAddress socket) {
+        try (ServerSocket _ = new ServerSocket(socket.getPort(), 1, socket.getAddress())) {
             return true;
         } catch (IOException _) {
             return false;
@@ -152,11 +157,7 @@ public record Listening(List<InetSocketAddress> sockets, FreePorts free) {
 
     /// Returns the name or address by which other machines call this one.
     public String host() {
-        InetAddress address = sockets().stream()
-                .map(InetSocketAddress::getAddress)
-                .filter(it -> !it.isLoopbackAddress())
-                .findFirst()
-                .orElse(InetAddress.getLoopbackAddress());
+        InetAddress address = outermost();
         if (address.isLoopbackAddress()) {
             return "localhost";
         }
@@ -173,11 +174,16 @@ public record Listening(List<InetSocketAddress> sockets, FreePorts free) {
         if (given.isPresent()) {
             return given.get();
         }
-        InetAddress address = sockets().stream()
+        InetAddress address = outermost();
+        return new Address(address.isAnyLocalAddress() ? member.address().host() : address.getHostAddress(), port());
+    }
+
+    /// Returns the first address that other machines can reach, or else the first one.
+    private InetAddress outermost() {
+        return sockets.stream()
                 .map(InetSocketAddress::getAddress)
                 .filter(it -> !it.isLoopbackAddress())
                 .findFirst()
-                .orElse(sockets().getFirst().getAddress());
-        return new Address(address.isAnyLocalAddress() ? member.address().host() : address.getHostAddress(), port());
+                .orElse(sockets.getFirst().getAddress());
     }
 }

@@ -7,6 +7,7 @@ import dev.longboat.engine.Store;
 import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.web.CallTimer;
 import dev.longboat.web.Metrics;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The metrics of a server, for every port that shows them. They are made when somebody asks for
@@ -30,11 +31,9 @@ public final class ServerMetrics implements AutoCloseable {
 
     public synchronized Metrics get() {
         if (metrics == null) {
-            metrics = new Metrics(
-                    resources,
-                    store::statistics,
-                    () -> Math.max(0, store.statistics().space().freeBytes()),
-                    calls);
+            LongSupplier freeBytes =
+                    () -> Math.max(0, store.statistics().space().freeBytes());
+            metrics = new Metrics(resources, store::statistics, freeBytes, calls);
             metrics.measureHistory(store.space()::historySince, Clock.system());
             for (String role : certificates.roles()) {
                 metrics.measureCertificate(role, () -> certificates.secondsLeft(role));

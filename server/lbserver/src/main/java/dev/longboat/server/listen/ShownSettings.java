@@ -5,6 +5,7 @@ import dev.longboat.api.RetentionRule;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.TrimSettings;
 import dev.longboat.console.ServerSettings;
+import dev.longboat.engine.Store;
 import dev.longboat.server.config.Given;
 import dev.longboat.server.config.RetentionText;
 import dev.longboat.server.config.ServerConfig;
@@ -19,15 +20,15 @@ import java.util.stream.Stream;
 
 /// Describes the settings of a server for its console. Immutable; holds no state.
 final class ShownSettings {
-    private static final Given FALLBACK = new Given("", "");
 
     private ShownSettings() {}
 
     /// Returns every setting with the place where it was given.
-    ///
-    /// @param store what the store itself keeps, with the limit of leases that holds now
-    static ServerSettings of(ServerConfig config, StoreSettings store, TrimSettings trim, List<RetentionRule> rules) {
-        Map<Setting, String> kept = history(store.retention(), trim, rules);
+    static ServerSettings of(ServerConfig config, Store whole) {
+        StoreSettings store =
+                whole.settings().withLeasesMax(whole.statistics().leasesMax()); // The limit that holds now.
+        Map<Setting, String> kept = history(
+                store.retention(), whole.trimSettings(), whole.prefixHorizons().rules());
         return new ServerSettings(Stream.of(Setting.values())
                 .map(setting -> kept.containsKey(setting)
                         ? new ServerSettings.Setting(setting.key(), kept.get(setting), "store", Optional.empty())
@@ -61,7 +62,7 @@ final class ShownSettings {
     }
 
     private static ServerSettings.Setting given(Setting setting, ServerConfig config, StoreSettings store) {
-        Given given = config.given().getOrDefault(setting, FALLBACK);
+        Given given = config.given().getOrDefault(setting, new Given("", ""));
         String text = given.source().isEmpty() ? setting.fallback() : given.text();
         return new ServerSettings.Setting(
                 setting.key(),

@@ -6,6 +6,7 @@ import dev.longboat.transport.ConnectionSlots;
 import dev.longboat.transport.FirstBytes;
 import dev.longboat.transport.SparseLog;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
@@ -46,35 +47,29 @@ final class TextEntrance extends ChannelInitializer<Channel> {
         if (tls.isPresent() && encryption.isPresent()) {
             SslHandler handler = encryption.get().newHandler(connection.alloc());
             handler.setHandshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
-            connection.pipeline().addLast(handler, new Certified(tls.get(), handler));
+            connection.pipeline().addLast(handler, certifying(tls.get(), handler));
         }
         connection.pipeline().addLast(service);
     }
 
-    /// Notes which user the certificate of the client names, and closes the connection if there is
-    /// no handshake. Confined to the event loop of the connection.
-    private static final class Certified extends ChannelInboundHandlerAdapter {
-        private final Tls tls;
-        private final SslHandler handler;
-
-        Certified(Tls tls, SslHandler handler) {
-            this.tls = tls;
-            this.handler = handler;
-        }
-
-        @Override
-        public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
-            if (event instanceof SslHandshakeCompletionEvent handshake) {
-                if (handshake.isSuccess()) {
-                    tls.user(handler.engine().getSession())
-                            .ifPresent(user -> ctx.channel()
-                                    .attr(TextService.CERTIFIED_USER)
-                                    .set(user));
-                } else {
-                    var _ = ctx.close();
+    /// Returns a handler that notes which user the certificate of the client names, and closes the
+    /// connection if there is no handshake.
+    private static ChannelHandler certifying(Tls tls, SslHandler handler) {
+        return new ChannelInboundHandlerAdapter() {
+            @Override
+            public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+                if (event instanceof SslHandshakeCompletionEvent handshake) {
+                    if (handshake.isSuccess()) {
+                        tls.user(handler.engine().getSession())
+                                .ifPresent(user -> ctx.channel()
+                                        .attr(TextService.CERTIFIED_USER)
+                                        .set(user));
+                    } else {
+                        var _ = ctx.close();
+                    }
                 }
+                ctx.fireUserEventTriggered(event);
             }
-            ctx.fireUserEventTriggered(event);
-        }
+        };
     }
 }

@@ -30,13 +30,29 @@ public final class TextServer implements Listener {
 
     private final Listening listening;
     private final TextService service;
-    private final EventLoopGroup loops;
+    private final EventLoopGroup loops =
+            new MultiThreadIoEventLoopGroup(LOOPS, new DefaultThreadFactory("lb-text"), NioIoHandler.newFactory());
     private final List<Channel> listeners = new ArrayList<>();
 
-    private TextServer(Listening listening, TextService service, EventLoopGroup loops) {
+    private TextServer(Listening listening, TextService service, ConnectionSlots slots, Optional<Tls> tls)
+            throws IOException {
         this.listening = listening;
         this.service = service;
-        this.loops = loops;
+        ServerBootstrap bootstrap = new ServerBootstrap()
+                .group(loops)
+                .channel(NioServerSocketChannel.class)
+                .option(ChannelOption.SO_BACKLOG, BACKLOG)
+                .option(ChannelOption.SO_REUSEADDR, true)
+                .childOption(ChannelOption.TCP_NODELAY, true)
+                .childHandler(new TextEntrance(service, slots, tls));
+        for (InetSocketAddress socket : listening.sockets()) {
+            ChannelFuture bound = bootstrap.bind(socket).awaitUninterruptibly();
+            if (!bound.isSuccess()) {
+                close();
+                throw new IOException("the text port cannot be listened on", bound.cause());
+            }
+            listeners.add(bound.channel());
+        }
     }
 
     /// Starts to listen and serve; empty when no text port is configured.
@@ -48,39 +64,13 @@ public final class TextServer implements Listener {
     public static Optional<TextServer> start(
             ServerConfig config, Listening grpc, CallResources resources, ConnectionSlots slots, Optional<Tls> tls)
             throws IOException {
-        return config.textPort().isEmpty()
-                ? Optional.empty()
-                : Optional.of(start(
-                        grpc.withPort(config.textPort().getAsInt()),
-                        new TextService(resources, config.textIdleSeconds()),
-                        slots,
-                        tls));
-    }
-
-    private static TextServer start(Listening listening, TextService service, ConnectionSlots slots, Optional<Tls> tls)
-            throws IOException {
-        EventLoopGroup loops =
-                new MultiThreadIoEventLoopGroup(LOOPS, new DefaultThreadFactory("lb-text"), NioIoHandler.newFactory());
-        TextServer server = new TextServer(listening, service, loops);
-        ServerBootstrap bootstrap = new ServerBootstrap()
-                .group(loops)
-                .channel(NioServerSocketChannel.class)
-                .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                .option(ChannelOption.SO_REUSEADDR, true)
-                .childOption(ChannelOption.TCP_NODELAY, true)
-                .childHandler(new TextEntrance(service, slots, tls));
-        for (InetSocketAddress socket : listening.sockets()) {
-            ChannelFuture bound = bootstrap.bind(socket).awaitUninterruptibly();
-            if (!bound.isSuccess()) {
-                server.close();
-                throw new IOException("the text port cannot be listened on", bound.cause());
-            }
-            server.listeners.add(bound.channel());
+        if (config.textPort().isEmpty()) {
+            return Optional.empty();
         }
-        return server;
+        Listening listening = grpc.withPort(config.textPort().getAsInt());
+        return Optional.of(new TextServer(listening, new TextService(resources, config.textIdleSeconds()), slots, tls));
     }
 
-    /// Returns the addresses on which the text protocol is served.
     @Override
     public Listening listening() {
         return listening;
@@ -94,8 +84,6 @@ public final class TextServer implements Listener {
     }
 
     /// Waits for the answers in flight, then ends the connections that are left.
-    ///
-    /// @return whether all connections had ended in time
     @Override
     public boolean drain(Duration most) throws InterruptedException {
         long deadline = System.nanoTime() + most.toNanos();
@@ -107,7 +95,6 @@ public final class TextServer implements Listener {
         return drained;
     }
 
-    /// Ends every connection at once.
     @Override
     public void close() {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();

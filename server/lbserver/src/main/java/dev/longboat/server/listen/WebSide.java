@@ -1,10 +1,8 @@
 package dev.longboat.server.listen;
 
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.ReaderPool;
 import dev.longboat.console.ConsoleSites;
 import dev.longboat.console.FollowedEtcd;
-import dev.longboat.console.ServerSettings;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.Store;
 import dev.longboat.server.config.ServerConfig;
@@ -27,6 +25,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -82,13 +81,9 @@ public final class WebSide implements Listener {
 
         /// Returns a few threads, which there are only while they are needed.
         private static ThreadPoolExecutor few(int count, String name) {
+            ThreadFactory factory = Thread.ofPlatform().name(name, 1).factory();
             ThreadPoolExecutor threads = new ThreadPoolExecutor(
-                    count,
-                    count,
-                    IDLE_SECONDS,
-                    TimeUnit.SECONDS,
-                    new LinkedBlockingQueue<>(),
-                    Thread.ofPlatform().name(name, 1).factory());
+                    count, count, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), factory);
             threads.allowCoreThreadTimeOut(true);
             return threads;
         }
@@ -102,7 +97,7 @@ public final class WebSide implements Listener {
         }
 
         private static Executor growing(ThreadPoolExecutor threads, int spares, ScheduledExecutorService timer) {
-            return new ReaderPool(threads, 0, SpareThreads.of(threads, spares, timer))::executeAlone;
+            return new CallThreads(threads, timer).pool(0, spares)::executeAlone;
         }
 
         /// Interrupts whatever is under way.
@@ -172,7 +167,11 @@ public final class WebSide implements Listener {
         return new WebContent(
                 health,
                 parts.metrics()::get,
-                () -> ConsoleSites.of(parts.resources(), parts.store(), this::settings, parts.etcd()),
+                () -> ConsoleSites.of(
+                        parts.resources(),
+                        parts.store(),
+                        () -> ShownSettings.of(parts.config(), parts.store()),
+                        parts.etcd()),
                 new Visitors(
                         parts.resources().access(),
                         session -> parts.tls().flatMap(it -> it.user(session)),
@@ -181,16 +180,6 @@ public final class WebSide implements Listener {
                                 .orElse(true)));
     }
 
-    private ServerSettings settings() {
-        int leasesMax = parts.store().statistics().leasesMax();
-        return ShownSettings.of(
-                parts.config(),
-                parts.store().settings().withLeasesMax(leasesMax),
-                parts.store().trimSettings(),
-                parts.store().prefixHorizons().rules());
-    }
-
-    /// Returns the addresses on which HTTP is served.
     @Override
     public Listening listening() {
         return listening;
@@ -205,8 +194,6 @@ public final class WebSide implements Listener {
     }
 
     /// Takes no new request, and waits for those under way.
-    ///
-    /// @return whether all of them had ended in time
     @Override
     public boolean drain(Duration most) throws InterruptedException {
         threads.requests().shutdown();

@@ -51,7 +51,7 @@ record KeptSettings(StoreSettings settings, TrimSettings trim, List<RetentionRul
     KeptSettings with(ServerConfig config, Collection<Setting> options) {
         KeptSettings next = this;
         for (Setting option : options) {
-            next = next.tryWith(config, option).orElse(next);
+            next = next.with(config, option);
         }
         return next;
     }

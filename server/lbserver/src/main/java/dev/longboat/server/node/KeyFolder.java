@@ -31,9 +31,7 @@ final class KeyFolder {
 
     /// Returns the sites in the folder. What cannot be read or written is logged once.
     List<Introduction> exchange(Introduction own) {
-        if (!hasOffered) {
-            tryToOffer(own);
-        }
+        hasOffered = hasOffered || offer(own);
         return files().stream().flatMap(file -> read(file).stream()).toList();
     }
 
@@ -54,18 +52,15 @@ final class KeyFolder {
     }
 
     /// A folder that can only be read still introduces the others.
-    private void tryToOffer(Introduction own) {
+    private boolean offer(Introduction own) {
         try {
-            offer(own);
-            hasOffered = true;
+            Path draft = Files.createDirectories(folder).resolve(own.site() + ".new");
+            Platform.here().replace(Files.writeString(draft, own + "\n"), folder.resolve(own.site() + ENDING));
+            return true;
         } catch (IOException e) {
             complain(folder, e);
+            return false;
         }
-    }
-
-    private void offer(Introduction own) throws IOException {
-        Path draft = Files.createDirectories(folder).resolve(own.site() + ".new");
-        Platform.here().replace(Files.writeString(draft, own + "\n"), folder.resolve(own.site() + ENDING));
     }
 
     private Optional<Introduction> read(Path file) {

@@ -11,12 +11,9 @@ import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
 import dev.longboat.server.config.Settings;
 import dev.longboat.server.listen.Backing;
-import dev.longboat.server.listen.Listener;
 import dev.longboat.server.listen.Listening;
 import dev.longboat.server.listen.Port;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
@@ -35,47 +32,35 @@ record NodeServices(RunningServer server, ServerConfig config, CompletableFuture
     /// Opens the services for the first time. If no port is given, they take the usual one or the
     /// next that is free. Nodes of one machine begin their search at different ports, so that each
     /// usually gets the same again.
-    static NodeServices openFirst(ServerConfig config, String version, Member member, Startup startup)
+    static NodeServices openFirst(ServerConfig config, Member member, Startup startup)
             throws ConfigException, IOException {
         if (config.given().containsKey(Setting.PORT)) {
-            return open(config, version, member, startup, Optional.empty());
+            return open(config, member, startup, Optional.empty());
         }
         int first = config.ports().getFirst() + config.node().orElseThrow().placeOnMachine();
         for (int port = first; port < first + PORTS_TRIED; port++) {
             ServerConfig tried = with(config, Map.of(Setting.PORT, String.valueOf(port)));
             Listening listening = Listening.of(tried);
             try {
-                if (isFree(listening)) {
-                    return open(tried, version, member, startup, Optional.empty());
+                if (listening.isFree()) {
+                    return open(tried, member, startup, Optional.empty());
                 }
             } catch (IOException e) {
-                if (isFree(listening)) { // Otherwise another process was quicker.
+                if (listening.isFree()) { // Otherwise another process was quicker.
                     throw e;
                 }
             }
         }
-        return open(config, version, member, startup, Optional.empty()); // This fails with the reason.
-    }
-
-    private static boolean isFree(Listening listening) {
-        for (InetSocketAddress socket : listening.sockets()) {
-            try (ServerSocket _ = new ServerSocket(socket.getPort(), 1, socket.getAddress())) {
-                // It could be bound.
-            } catch (IOException _) {
-                return false;
-            }
-        }
-        return true;
+        return open(config, member, startup, Optional.empty()); // This fails with the reason.
     }
 
     /// Opens services with the ports and certificates of these, which must have been closed.
-    NodeServices reopen(String version, Member member, Startup startup) throws ConfigException, IOException {
-        return open(config, version, member, startup, Optional.of(server.protection()));
+    NodeServices reopen(Member member, Startup startup) throws ConfigException, IOException {
+        return open(config, member, startup, Optional.of(server.protection()));
     }
 
     /// Opens the services on the node's current store.
-    private static NodeServices open(
-            ServerConfig config, String version, Member member, Startup startup, Optional<Protection> former)
+    private static NodeServices open(ServerConfig config, Member member, Startup startup, Optional<Protection> former)
             throws ConfigException, IOException {
         member.admitsWhile(() -> false);
         Node node = member.node().join();
@@ -83,7 +68,7 @@ record NodeServices(RunningServer server, ServerConfig config, CompletableFuture
             CompletableFuture<Void> exchanged = node.exchanged();
             Backing backing = new Backing(node.store(), Optional.of(member));
             try {
-                RunningServer server = RunningServer.serve(config, version, backing, startup, former);
+                RunningServer server = RunningServer.serve(config, backing, startup, former);
                 member.admitsWhile(() -> server.protection().access().trouble().isEmpty()
                         && !startup.rootUser().isPending()
                         && node.store().equals(backing.store()));
@@ -99,20 +84,17 @@ record NodeServices(RunningServer server, ServerConfig config, CompletableFuture
     }
 
     private static Map<Setting, String> ports(RunningServer server) {
-        return Arrays.stream(Port.values())
-                .collect(Collectors.toMap(
-                        Port::setting,
-                        port -> server.listeners()
-                                .at(port)
-                                .map(NodeServices::numbers)
-                                .orElse("off")));
+        return Arrays.stream(Port.values()).collect(Collectors.toMap(Port::setting, port -> numbers(server, port)));
     }
 
-    private static String numbers(Listener listener) {
-        return listener.listening().sockets().stream()
-                .map(socket -> String.valueOf(socket.getPort()))
-                .distinct()
-                .collect(Collectors.joining(","));
+    private static String numbers(RunningServer server, Port port) {
+        return server.listeners()
+                .at(port)
+                .map(listener -> listener.listening().sockets().stream()
+                        .map(socket -> String.valueOf(socket.getPort()))
+                        .distinct()
+                        .collect(Collectors.joining(",")))
+                .orElse("off");
     }
 
     /// Returns a configuration with other values, which count as given where the old ones were.

@@ -16,11 +16,11 @@ import dev.longboat.server.tls.NodeTls;
 import dev.longboat.server.tls.OwnCertificates;
 import dev.longboat.server.tls.Tls;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -38,18 +38,37 @@ public final class Protection implements AutoCloseable {
     private final Optional<NodeTls> nodeTls;
 
     private Protection(
+            ServerConfig config,
+            Listening listening,
             Access access,
-            Optional<Tls> tls,
-            Optional<OwnCertificates> own,
-            Optional<String> password,
-            Optional<ScheduledExecutorService> looking,
-            Optional<NodeTls> nodeTls) {
+            Backing backing,
+            RootUser rootUser,
+            Optional<Protection> former)
+            throws ConfigException {
+        boolean lacksUsers = backing.holdsOnlyCopy() && !access.isOn();
+        if (RootUser.isExposed(config, listening) && lacksUsers && !rootUser.isWanted()) {
+            throw lackOfUsers(config, listening, access.isSuspended() ? "no enforced users" : "no users");
+        }
         this.access = access;
-        this.tls = tls;
-        this.own = own;
-        this.password = password;
-        this.looking = looking;
-        this.nodeTls = nodeTls;
+        Optional<CaSource> caSource =
+                backing.member().filter(_ -> config.isEncrypted()).flatMap(Member::caSource);
+        if (former.isPresent()) {
+            this.own = former.get().own;
+            this.tls = former.get().tls;
+        } else {
+            this.own = config.secure() ? Optional.of(own(config, listening, caSource)) : Optional.empty();
+            Optional<TlsFiles> files = own.map(OwnCertificates::files).or(config::tls);
+            this.tls = files.isPresent() ? Optional.of(given(files.get())) : Optional.empty();
+        }
+        this.nodeTls = caSource.map(_ -> new NodeTls(config.data(), tls.orElseThrow(), own, access.review()::isValid));
+        if (nodeTls.isPresent()) {
+            if (former.isEmpty()) {
+                nodeTls.get().load();
+            }
+            caSource.orElseThrow().attach(nodeTls.get());
+        }
+        this.password = rootUser.protect(access, backing.holdsOnlyCopy());
+        this.looking = tls.map(it -> follow(it, own, nodeTls));
     }
 
     /// Makes sure that the operator's own files can be used, before anything is started.
@@ -65,12 +84,8 @@ public final class Protection implements AutoCloseable {
         try {
             return Tls.open(files);
         } catch (IOException e) {
-            throw fault("tls: " + FileErrors.describe(e));
+            throw new ConfigException("tls: " + FileErrors.describe(e));
         }
-    }
-
-    private static ConfigException fault(String sentence) {
-        return new ConfigException(List.of(sentence));
     }
 
     /// Reads who may do what, and the certificates. With `--secure`, it makes what is missing: an
@@ -93,7 +108,7 @@ public final class Protection implements AutoCloseable {
                     && backing.holdsOnlyCopy()) {
                 backing.await(access.whenCurrent()); // Only then is it known whether there are users.
             }
-            Protection protection = open(config, listening, access, backing, rootUser, former);
+            Protection protection = new Protection(config, listening, access, backing, rootUser, former);
             if (RootUser.isExposed(config, listening)) {
                 access.requireUsers();
             }
@@ -113,57 +128,21 @@ public final class Protection implements AutoCloseable {
         }
     }
 
-    private static Protection open(
-            ServerConfig config,
-            Listening listening,
-            Access access,
-            Backing backing,
-            RootUser rootUser,
-            Optional<Protection> former)
-            throws ConfigException {
-        boolean lacksUsers = backing.holdsOnlyCopy() && !access.isOn();
-        if (RootUser.isExposed(config, listening) && lacksUsers && !rootUser.isWanted()) {
-            throw lackOfUsers(config, listening, access.isSuspended() ? "no enforced users" : "no users");
-        }
-        if (!config.isEncrypted()) {
-            Optional<String> password = rootUser.protect(access, backing.holdsOnlyCopy());
-            return new Protection(
-                    access, Optional.empty(), Optional.empty(), password, Optional.empty(), Optional.empty());
-        }
-        Optional<CaSource> caSource = backing.member().flatMap(Member::caSource);
-        Optional<OwnCertificates> own;
-        Tls tls;
-        if (former.isPresent()) {
-            own = former.get().own;
-            tls = former.get().tls.orElseThrow();
-        } else {
-            own = config.secure() ? Optional.of(own(config, listening, caSource)) : Optional.empty();
-            tls = given(own.map(OwnCertificates::files).or(config::tls).orElseThrow());
-        }
-        Optional<NodeTls> nodeTls = caSource.map(_ -> new NodeTls(config.data(), tls, own, access.review()::isValid));
-        if (nodeTls.isPresent()) {
-            if (former.isEmpty()) {
-                nodeTls.get().load();
-            }
-            caSource.orElseThrow().attach(nodeTls.get());
-        }
-        Optional<String> password = rootUser.protect(access, backing.holdsOnlyCopy());
-        return new Protection(access, Optional.of(tls), own, password, Optional.of(follow(tls, own, nodeTls)), nodeTls);
-    }
-
     /// Returns the refusal to serve other machines without users.
     static ConfigException lackOfUsers(ServerConfig config, Listening listening, String lack) {
         if (config.tls().filter(TlsFiles::requiresClient).isPresent()) {
-            return fault(
+            return new ConfigException(
                     "listen: there are " + lack
                             + ", so every certificate of --tls-client-ca could read and write everything. Allow that with --tls-client-cert-auth, or make the user root with --root-password-file");
         }
         if (listening.isLoopback()) {
-            return fault("public-name: other machines can reach " + String.join(" and ", config.publicNames())
-                    + ", and there are " + lack + ": everybody could read and write everything. Give"
-                    + " --root-password-file, which makes the user root, or --insecure if the proxy does the login");
+            return new ConfigException(
+                    "public-name: other machines can reach " + String.join(" and ", config.publicNames())
+                            + ", and there are " + lack + ": everybody could read and write everything. Give"
+                            + " --root-password-file, which makes the user root, or --insecure if the proxy does the login");
         }
-        return fault("listen: other machines can reach " + String.join(" and ", listening.names()) + ", and there are "
+        return new ConfigException("listen: other machines can reach " + String.join(" and ", listening.names())
+                + ", and there are "
                 + lack + ": everybody could read and write everything. Give --root-password-file, or start once with"
                 + " --secure instead of the settings of --tls; both make the user root. Or listen on localhost and make"
                 + " it there (lbclient user add root --roles root). --insecure allows it as it is");
@@ -171,18 +150,13 @@ public final class Protection implements AutoCloseable {
 
     /// Notes those settings of a start that the store keeps.
     void noteSettings(ServerConfig config) {
-        String given = settingsGiven(config);
-        if (!given.isEmpty()) {
-            access.noteSettings("the server was started with " + given);
-        }
-    }
-
-    /// Returns those settings of a start that the store keeps, as options; empty if there are none.
-    static String settingsGiven(ServerConfig config) {
-        return KeptSettings.OPTIONS.stream()
+        String given = KeptSettings.OPTIONS.stream()
                 .flatMap(setting -> Stream.ofNullable(config.given().get(setting))
                         .map(value -> setting.option() + " " + value.text()))
                 .collect(Collectors.joining(" "));
+        if (!given.isEmpty()) {
+            access.noteSettings("the server was started with " + given);
+        }
     }
 
     private static OwnCertificates own(ServerConfig config, Listening listening, Optional<CaSource> caSource)
@@ -191,21 +165,19 @@ public final class Protection implements AutoCloseable {
             return OwnCertificates.open(
                     config.data(), OwnCertificates.hosts(config, listening.sockets()), caSource.map(CaSource::issuer));
         } catch (IOException | IllegalArgumentException e) {
-            throw fault("secure: " + FileErrors.describe(e));
+            throw new ConfigException("secure: " + FileErrors.describe(e));
         }
     }
 
     private static ScheduledExecutorService follow(Tls tls, Optional<OwnCertificates> own, Optional<NodeTls> nodeTls) {
         ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("lb-certs").factory());
-        var _ = looking.scheduleWithFixedDelay(tls::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
-        own.ifPresent(certificates -> {
-            var _ = looking.scheduleWithFixedDelay(
-                    () -> certificates.renewIfDue(tls), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
-        });
-        nodeTls.ifPresent(it -> {
-            var _ = looking.scheduleWithFixedDelay(it::saveIfDue, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
-        });
+        Consumer<Runnable> repeat = step -> {
+            var _ = looking.scheduleWithFixedDelay(step, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+        };
+        repeat.accept(tls::look);
+        own.ifPresent(it -> repeat.accept(() -> it.renewIfDue(tls)));
+        nodeTls.ifPresent(it -> repeat.accept(it::saveIfDue));
         return looking;
     }
 

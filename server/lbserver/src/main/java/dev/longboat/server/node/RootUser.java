@@ -72,12 +72,11 @@ public final class RootUser {
 
     /// Returns the file that gets a random password; empty if the server runs at a terminal.
     public static Optional<Path> passwordFile(ServerConfig config) {
-        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
+        boolean isAtTerminal = System.console() instanceof Console console && console.isTerminal();
+        Path file = config.data().resolve(DataDirectory.ROOT_PASSWORD);
+        return isAtTerminal
                 ? Optional.empty()
-                : Optional.of(config.data()
-                        .resolve(DataDirectory.ROOT_PASSWORD)
-                        .toAbsolutePath()
-                        .normalize());
+                : Optional.of(file.toAbsolutePath().normalize());
     }
 
     /// Writes a random password to its file. If that fails, nobody knows it, so it is taken back.

@@ -31,7 +31,6 @@ public final class RunningNode implements Running {
     private static final int REOPENINGS_MAX = 25;
 
     private final Member member;
-    private final String version;
     private final List<String> invitations;
     private final Startup startup;
     private final ClusterSetup setup;
@@ -41,14 +40,8 @@ public final class RunningNode implements Running {
     private volatile NodeServices services;
 
     private RunningNode(
-            Member member,
-            String version,
-            List<String> invitations,
-            Startup startup,
-            ClusterSetup setup,
-            NodeServices services) {
+            Member member, List<String> invitations, Startup startup, ClusterSetup setup, NodeServices services) {
         this.member = member;
-        this.version = version;
         this.invitations = invitations;
         this.startup = startup;
         this.setup = setup;
@@ -80,7 +73,7 @@ public final class RunningNode implements Running {
         }
         Listening listening = Listening.of(config);
         listening.free().close();
-        Startup startup = Startup.of(config, listening, secrets);
+        Startup startup = Startup.of(config, version, listening, secrets);
         opening.checkUsers(listening, startup.rootUser());
         Optional<RunningNode> started = Optional.empty();
         try {
@@ -88,7 +81,7 @@ public final class RunningNode implements Running {
             boolean hadCluster = hasCluster(config);
             Optional<Member> member = opening.open(version, listening, secrets, startup.webPort());
             if (member.isPresent()) {
-                started = serve(config, version, member.get(), hadCluster, startup, stop);
+                started = serve(config, member.get(), hadCluster, startup, stop);
             }
             return started;
         } finally {
@@ -100,12 +93,7 @@ public final class RunningNode implements Running {
 
     /// Waits until a member has a cluster, and serves its store. Otherwise it is closed.
     private static Optional<RunningNode> serve(
-            ServerConfig config,
-            String version,
-            Member member,
-            boolean hadCluster,
-            Startup startup,
-            CompletableFuture<?> stop)
+            ServerConfig config, Member member, boolean hadCluster, Startup startup, CompletableFuture<?> stop)
             throws ConfigException, IOException {
         boolean isServing = false;
         try {
@@ -121,9 +109,9 @@ public final class RunningNode implements Running {
                 setup.attempt(node.store());
             }
             WarmUp.run(config, member, stop);
-            NodeServices services = NodeServices.openFirst(config, version, member, startup);
+            NodeServices services = NodeServices.openFirst(config, member, startup);
             isServing = true;
-            return Optional.of(new RunningNode(member, version, invitations, startup, setup, services));
+            return Optional.of(new RunningNode(member, invitations, startup, setup, services));
         } catch (RuntimeException e) {
             throw firstCause(member, e);
         } finally {
@@ -220,10 +208,10 @@ public final class RunningNode implements Running {
     private void reopen() throws ConfigException, IOException {
         LOGGER.log(System.Logger.Level.INFO, "the snapshot has replaced the store; clients are served again");
         long scrubRate = server().store().core().scrub().status().bytesPerSecond(); // An operator may have changed it.
-        services.server().closeExchanged();
+        server().closeExchanged();
         for (int attempt = 1; ; attempt++) {
             try {
-                services = services.reopen(version, member, startup);
+                services = services.reopen(member, startup);
                 server().store().core().scrub().bytesPerSecond(scrubRate);
                 reportOptions();
                 return;
@@ -240,8 +228,7 @@ public final class RunningNode implements Running {
 
     private void reportOptions() {
         RunningServer server = server();
-        ClusterSetup own = setup;
-        server.health().add(() -> own.findings(server.store()));
+        server.health().add(() -> setup.findings(server.store()));
     }
 
     public Member member() {

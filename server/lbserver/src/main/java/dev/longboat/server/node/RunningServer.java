@@ -1,5 +1,6 @@
 package dev.longboat.server.node;
 
+import dev.longboat.access.Access;
 import dev.longboat.api.StoreException;
 import dev.longboat.calls.ByteBudget;
 import dev.longboat.calls.CallResources;
@@ -42,6 +43,7 @@ import dev.longboat.server.tls.Tls;
 import dev.longboat.web.CallTimer;
 import io.grpc.ServerInterceptor;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,35 +62,18 @@ public final class RunningServer implements Running {
     private final Backing backing;
     private final Protection protection;
     private final Optional<RunningSite> site;
-    private final Calls calls;
-    private final Listeners listeners;
+    private final CallThreads threads;
+    private final Draining draining = new Draining();
+    private final ServerMetrics metrics;
+    private final HealthMonitor health;
+    private final Listeners listeners = new Listeners();
     private final RunningBackups backups;
     private final Optional<RunningCopy> copy;
 
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    /// What the calls of all ports share. Immutable.
-    ///
-    /// @param drain how long a stop waits for them
-    private record Calls(
-            CallThreads threads, Draining draining, ServerMetrics metrics, HealthMonitor health, Duration drain) {}
-
-    private RunningServer(
-            Backing backing,
-            Protection protection,
-            Optional<RunningSite> site,
-            Calls calls,
-            Listeners listeners,
-            RunningBackups backups,
-            Optional<RunningCopy> copy) {
-        this.backing = backing;
-        this.protection = protection;
-        this.site = site;
-        this.calls = calls;
-        this.listeners = listeners;
-        this.backups = backups;
-        this.copy = copy;
-    }
+    /// How long a stop waits for the calls in flight.
+    private final Duration drain;
 
     /// Opens the store and serves it.
     ///
@@ -109,7 +94,7 @@ public final class RunningServer implements Running {
         }
         SecretFiles secrets = SecretFiles.read(config);
         Listening listening = Listening.of(config);
-        Startup startup = Startup.of(config, listening, secrets);
+        Startup startup = Startup.of(config, version, listening, secrets);
         try (FreePorts _ = listening.free()) {
             EmptyStart.await(config, startup.webPort(), stop);
             boolean isOlder = StoreVerifier.isOlderFormat(config.data());
@@ -120,7 +105,7 @@ public final class RunningServer implements Running {
                     .waitsFor(() -> isOlder
                             ? "the store has an older format, and is being upgraded"
                             : "the store is being opened");
-            return start(config, version, listening, startup, new StartRepair(config, startup.webPort(), stop));
+            return start(config, listening, startup, new StartRepair(config, startup.webPort(), stop));
         } catch (ConfigException | IOException | RuntimeException e) {
             startup.webPort().close();
             throw e;
@@ -130,22 +115,20 @@ public final class RunningServer implements Running {
     /// Serves the store of a node.
     ///
     /// @param former the protection of the store that this one has replaced
-    static RunningServer serve(
-            ServerConfig config, String version, Backing backing, Startup startup, Optional<Protection> former)
+    static RunningServer serve(ServerConfig config, Backing backing, Startup startup, Optional<Protection> former)
             throws ConfigException, IOException {
         Listening listening = Listening.of(config);
         GrpcServer.Prepared network = GrpcServer.prepare(config, listening);
         try (FreePorts _ = listening.free()) {
-            return serve(
-                    config, version, listening, CompletableFuture.completedFuture(network), backing, startup, former);
+            return new RunningServer(
+                    config, listening, CompletableFuture.completedFuture(network), backing, startup, former);
         } catch (ConfigException | IOException | RuntimeException e) {
             network.end();
             throw e;
         }
     }
 
-    private static RunningServer start(
-            ServerConfig config, String version, Listening listening, Startup startup, StartRepair repair)
+    private static RunningServer start(ServerConfig config, Listening listening, Startup startup, StartRepair repair)
             throws ConfigException, IOException {
         CompletableFuture<GrpcServer.Prepared> network = CompletableFuture.supplyAsync(
                 () -> {
@@ -155,7 +138,7 @@ public final class RunningServer implements Running {
                 work -> Thread.ofPlatform().daemon().name("lb-network").start(work));
         while (true) {
             try {
-                return serve(config, version, listening, network, open(config, repair), startup, Optional.empty());
+                return new RunningServer(config, listening, network, open(config, repair), startup, Optional.empty());
             } catch (StoreException e) {
                 if (!repair.repairs(e)) {
                     throw e;
@@ -175,26 +158,37 @@ public final class RunningServer implements Running {
         return new Backing(store, Optional.empty());
     }
 
-    private static RunningServer serve(
+    /// Starts everything on an open store. If that fails, the store is released.
+    private RunningServer(
             ServerConfig config,
-            String version,
             Listening listening,
             CompletableFuture<GrpcServer.Prepared> network,
             Backing backing,
             Startup startup,
             Optional<Protection> former)
             throws ConfigException, IOException {
+        this.backing = backing;
+        this.drain = Duration.ofSeconds(config.drainSeconds());
         Store store = backing.store();
-        store.core().leftOut().ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
-        WatchWarning.of(store, config.etcd().isPresent())
-                .ifPresent(sentence -> LOGGER.log(System.Logger.Level.WARNING, sentence));
+        store.core().leftOut().ifPresent(sentence -> LOGGER.log(Level.WARNING, sentence));
+        WatchWarning.of(store, config.etcd().isPresent()).ifPresent(sentence -> LOGGER.log(Level.WARNING, sentence));
         store.core().scrub().bytesPerSecond(config.scrubBytesPerSecond());
         store.core().scrub().repeatAfterHours(config.scrubHours());
-        Protection protection = protect(config, listening, backing, startup.rootUser(), former);
-        Optional<RunningCopy> copy = prepareCopy(config, backing, protection);
-        Optional<RunningSite> site = startSite(config, backing, protection);
-        CallThreads threads = CallThreads.start(config.readers());
-        Draining draining = new Draining();
+        try {
+            this.protection = Protection.open(config, listening, backing, startup.rootUser(), former);
+        } catch (ConfigException | RuntimeException e) {
+            backing.release();
+            throw e;
+        }
+        try {
+            this.copy = RunningCopy.prepare(config, store, protection.access());
+            this.site = startSite(config, backing, protection.access());
+        } catch (ConfigException | RuntimeException e) {
+            protection.giveUp();
+            backing.release();
+            throw e;
+        }
+        this.threads = CallThreads.start(config.readers());
         CallResources resources = new CallResources(
                 protection.access(),
                 new CallStatistics(Clock.system()),
@@ -203,22 +197,21 @@ public final class RunningServer implements Running {
                 threads.timer(),
                 draining,
                 config.memoryBytes(),
-                version,
+                startup.version(),
                 backing.member().isPresent()
                         ? backing.member().get()
                         : new SingleServer(
                                 listening.names().getFirst(),
-                                version,
+                                startup.version(),
                                 store::revision,
                                 () -> store.core().scrub().status().findings()),
                 site.isPresent() ? site.get() : RunningSite.withoutSite(store));
         watchPatience(config, resources);
-        Listeners listeners = new Listeners();
-        RunningBackups backups = new RunningBackups(config, backing, resources.statistics());
+        this.backups = new RunningBackups(config, backing, resources.statistics());
         CertificateCheck certificates = protection.certificateCheck(config, backing, copy.map(it -> it::certificates));
-        HealthMonitor health = HealthSetup.monitor(config, backing, resources, site, backups, certificates);
+        this.health = HealthSetup.monitor(config, backing, resources, site, backups, certificates);
         CallTimer calls = new CallTimer(Clock.system());
-        ServerMetrics metrics = new ServerMetrics(resources, store, calls, certificates);
+        this.metrics = new ServerMetrics(resources, store, calls, certificates);
         try {
             Optional<Tls> tls = protection.tls();
             List<ServerInterceptor> around = interceptors(config, backing, calls);
@@ -228,9 +221,9 @@ public final class RunningServer implements Running {
             Optional<WriteBack> writeBack = copy.flatMap(RunningCopy::writeBack);
             writeBack.ifPresent(etcd -> prepared.builder().addService(new WriteBackService(resources, etcd)));
             prepared.builder()
-                    .addService(new AdviceService(resources, () -> store.space().ruleWaits()));
-            prepared.builder().addService(new RecordingService(resources, store, config.follow()));
-            prepared.builder().addService(new SettingsService(resources, store, config));
+                    .addService(new AdviceService(resources, () -> store.space().ruleWaits()))
+                    .addService(new RecordingService(resources, store, config.follow()))
+                    .addService(new SettingsService(resources, store, config));
             listeners.add(Port.GRPC, prepared.start(config, resources, around, tls));
             new EtcdServer.Prepared(config, resources, backing, tls, metrics, around)
                     .start(listening, prepared)
@@ -243,9 +236,7 @@ public final class RunningServer implements Running {
                 health.add(() -> new TrimSetup(config).findings(store));
             }
             health.start();
-            Calls shared = new Calls(threads, draining, metrics, health, Duration.ofSeconds(config.drainSeconds()));
             copy.ifPresent(it -> it.start(resources.membership()));
-            return new RunningServer(backing, protection, site, shared, listeners, backups, copy);
         } catch (IOException | RuntimeException e) {
             health.close();
             backups.close();
@@ -268,50 +259,16 @@ public final class RunningServer implements Running {
         return around;
     }
 
-    /// Finds out who may do what, and how connections are encrypted. If that fails, the store is
-    /// released.
-    private static Protection protect(
-            ServerConfig config, Listening listening, Backing backing, RootUser rootUser, Optional<Protection> former)
+    /// Starts to stay in step with other sites, if the server is one.
+    private static Optional<RunningSite> startSite(ServerConfig config, Backing backing, Access access)
             throws ConfigException {
-        try {
-            return Protection.open(config, listening, backing, rootUser, former);
-        } catch (ConfigException | RuntimeException e) {
-            backing.release();
-            throw e;
+        if (config.site().isEmpty()) {
+            var _ = RunningSite.endEpoch(backing.store());
+            return Optional.empty();
         }
-    }
-
-    /// Protects the live copy of an etcd, if there is one. If that fails, the store is released.
-    private static Optional<RunningCopy> prepareCopy(ServerConfig config, Backing backing, Protection protection)
-            throws ConfigException {
-        try {
-            return RunningCopy.prepare(config, backing.store(), protection.access());
-        } catch (ConfigException | RuntimeException e) {
-            protection.giveUp();
-            backing.release();
-            throw e;
-        }
-    }
-
-    /// Starts to stay in step with other sites, if the server is one. If that fails, the store is
-    /// released.
-    private static Optional<RunningSite> startSite(ServerConfig config, Backing backing, Protection protection)
-            throws ConfigException {
-        try {
-            if (config.site().isEmpty()) {
-                var _ = RunningSite.endEpoch(backing.store());
-            }
-            boolean wantsCertificates =
-                    config.tls().filter(TlsFiles::requiresClient).isPresent();
-            return config.site().isPresent()
-                    ? Optional.of(
-                            RunningSite.start(config.site().get(), backing, protection.access(), wantsCertificates))
-                    : Optional.empty();
-        } catch (ConfigException | RuntimeException e) {
-            protection.giveUp();
-            backing.release();
-            throw e;
-        }
+        boolean wantsCertificates =
+                config.tls().filter(TlsFiles::requiresClient).isPresent();
+        return Optional.of(new RunningSite(config.site().get(), backing, access, wantsCertificates));
     }
 
     /// Begins to cut off callers that leave a request unfinished or an answer unread for too long.
@@ -352,7 +309,7 @@ public final class RunningServer implements Running {
     }
 
     public HealthMonitor health() {
-        return calls.health();
+        return health;
     }
 
     public Protection protection() {
@@ -418,16 +375,13 @@ public final class RunningServer implements Running {
             return;
         }
         refuseNew();
-        if (!listeners.drain(calls.drain())) {
-            LOGGER.log(
-                    System.Logger.Level.WARNING,
-                    "calls were still in flight after {0} s and were ended",
-                    calls.drain().toSeconds());
+        if (!listeners.drain(drain)) {
+            LOGGER.log(Level.WARNING, "calls were still in flight after {0} s and were ended", drain.toSeconds());
         }
         copy.ifPresent(RunningCopy::close);
-        calls.threads().end();
+        threads.end();
         listeners.close();
-        calls.metrics().close();
+        metrics.close();
         site.ifPresent(RunningSite::close);
         protection.close();
         backups.finish();
@@ -436,8 +390,8 @@ public final class RunningServer implements Running {
     }
 
     private void refuseNew() {
-        calls.health().close();
+        health.close();
         listeners.refuseNew();
-        calls.draining().begin();
+        draining.begin();
     }
 }

@@ -54,11 +54,23 @@ public final class RunningSite implements Sites, AutoCloseable {
     private final Around around;
     private final ConflictCount conflicts;
 
-    private RunningSite(Store store, SiteDriver driver, Around around) {
-        this.around = around;
-        this.store = store;
-        this.driver = driver;
+    /// @param wantsCertificates whether the server refuses clients that show none
+    /// @throws ConfigException when a file cannot be used, or the store is that of another site
+    RunningSite(SiteConfig config, Backing backing, Access access, boolean wantsCertificates) throws ConfigException {
+        boolean allowsGuests =
+                SiteConfig.isLoopback(config.broker()) && config.keys().isEmpty() && !wantsCertificates;
+        this.around =
+                new Around(config, backing, access, allowsGuests, config.keys().map(KeyFolder::new));
+        this.store = backing.store();
         this.conflicts = new ConflictCount(() -> Conflicts.count(store, CONFLICTS_COUNTED), Clock.system());
+        SiteOptions options =
+                new SiteOptions(config.name(), config.share(), config.brokerOptions(), config.heartbeat(), around);
+        try {
+            this.driver = SiteDriver.start(store, options);
+        } catch (IllegalArgumentException e) {
+            throw new ConfigException("--site: " + e.getMessage()
+                    + ". A new site starts with a directory of its own (--data), and fills it from the others");
+        }
     }
 
     /// What the site asks the server.
@@ -103,26 +115,6 @@ public final class RunningSite implements Sites, AutoCloseable {
                 LOGGER.log(System.Logger.Level.DEBUG, "the files for the broker cannot be read again", e);
                 return Optional.empty();
             }
-        }
-    }
-
-    /// @param wantsCertificates whether the server refuses clients that show none
-    /// @throws ConfigException when a file cannot be used, or the store is that of another site
-    static RunningSite start(SiteConfig config, Backing backing, Access access, boolean wantsCertificates)
-            throws ConfigException {
-        Around around = new Around(
-                config,
-                backing,
-                access,
-                SiteConfig.isLoopback(config.broker()) && config.keys().isEmpty() && !wantsCertificates,
-                config.keys().map(KeyFolder::new));
-        SiteOptions options =
-                new SiteOptions(config.name(), config.share(), config.brokerOptions(), config.heartbeat(), around);
-        try {
-            return new RunningSite(backing.store(), SiteDriver.start(backing.store(), options), around);
-        } catch (IllegalArgumentException e) {
-            throw new ConfigException(List.of("--site: " + e.getMessage()
-                    + ". A new site starts with a directory of its own (--data), and fills it from the others"));
         }
     }
 
@@ -200,10 +192,13 @@ public final class RunningSite implements Sites, AutoCloseable {
     public SiteStatus status() {
         dev.longboat.mesh.SiteStatus status = driver.status();
         SiteOptions options = driver.options();
+        String remarks = ClockCheck.commitsAhead(store)
+                .map(it -> " " + it.message() + " " + it.nextStep().replace("`", ""))
+                .orElse("");
         return SiteStatus.newBuilder()
                 .setName(options.name())
                 .setHealth(health(status))
-                .setVerdict(driver.quarantine().map(it -> it + " ").orElse("") + status.verdict() + remarks())
+                .setVerdict(driver.quarantine().map(it -> it + " ").orElse("") + status.verdict() + remarks)
                 .setBroker(options.broker().url())
                 .setTopic(options.broker().topic())
                 .addAllShare(options.share().prefixes())
@@ -231,13 +226,6 @@ public final class RunningSite implements Sites, AutoCloseable {
                                 || driver.quarantine().isPresent())
                 ? SiteStatus.Health.DEGRADED
                 : health;
-    }
-
-    /// Returns what the verdict says about this site itself.
-    private String remarks() {
-        return ClockCheck.commitsAhead(store)
-                .map(it -> " " + it.message() + " " + it.nextStep().replace("`", ""))
-                .orElse("");
     }
 
     private static List<Grant> messages(SiteGrants grants) {

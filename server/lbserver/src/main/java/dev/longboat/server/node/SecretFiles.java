@@ -12,7 +12,6 @@ import dev.longboat.text.TextReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /// The secrets that a start reads from files. Each file is read once, so it may be a pipe.
@@ -82,7 +81,7 @@ public record SecretFiles(Optional<ClusterSecret> clusterSecret, Optional<String
     }
 
     private static ConfigException fault(Setting setting, String what) {
-        return new ConfigException(List.of(setting.key() + ": " + what));
+        return new ConfigException(setting.key() + ": " + what);
     }
 
     /// Never says what the secrets are.

@@ -19,6 +19,7 @@ import dev.longboat.server.config.Given;
 import dev.longboat.server.config.RetentionText;
 import dev.longboat.server.config.ServerConfig;
 import dev.longboat.server.config.Setting;
+import dev.longboat.server.config.SettingValues;
 import dev.longboat.server.config.TrimConfig;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -35,13 +36,10 @@ record SettingsService(CallResources resources, Store store, ServerConfig config
                 .method(
                         SettingsGrpc.getRetentionMethod(),
                         ReceivedMarshaller.received(RetentionOptions.parser()),
-                        new UnaryMethod<>(
-                                resources,
-                                (request, responder) -> resources
-                                        .readers()
-                                        .write(
-                                                responder,
-                                                () -> responder.done(Reply.of(answer(request, responder.store()))))))
+                        new UnaryMethod<>(resources, (request, responder) -> {
+                            Runnable work = () -> responder.done(Reply.of(answer(request, responder.store())));
+                            resources.readers().write(responder, work);
+                        }))
                 .build();
     }
 
@@ -60,12 +58,12 @@ record SettingsService(CallResources resources, Store store, ServerConfig config
 
     private KeptSettings with(KeptSettings present, Map<String, String> values) {
         Map<Setting, Given> given = new EnumMap<>(Setting.class);
-        values.forEach((name, text) -> given.put(
-                KeptSettings.OF_HISTORY.stream()
-                        .filter(option -> option.key().equals(name))
-                        .findAny()
-                        .orElseThrow(() -> refusal("there is no such setting as \"" + name + "\"")),
-                new Given(text, name)));
+        values.forEach((name, text) -> {
+            Setting option = Setting.ofKey(name)
+                    .filter(KeptSettings.OF_HISTORY::contains)
+                    .orElseThrow(() -> refusal("there is no such setting as \"" + name + "\""));
+            given.put(option, new Given(text, name));
+        });
         Retention retention = present.settings().retention();
         if (given.get(Setting.RETENTION) instanceof Given(String text, String _)) {
             retention = RetentionText.parse(text)
@@ -74,9 +72,9 @@ record SettingsService(CallResources resources, Store store, ServerConfig config
         if (retention instanceof Retention.Versions && new TrimSetup(config).holdsEtcdKeys()) {
             throw refusal("this server has the keys of etcd, whose watches would skip versions; give all or an age");
         }
-        TrimConfig asked = TrimConfig.read(given, (option, fault) -> {
+        TrimConfig asked = TrimConfig.read(new SettingValues(given, (option, fault) -> {
             throw refusal(option.option() + " " + fault);
-        });
+        }));
         List<RetentionRule> rules = asked.rules().orElse(present.rules());
         try {
             var _ = RetentionRule.checked(rules, retention);

@@ -7,9 +7,10 @@ import dev.longboat.server.listen.WebPort;
 /// What a run prepares before it has a store, and keeps when a node's store is replaced. Immutable.
 ///
 /// @param webPort answers health checks meanwhile
-record Startup(WebPort webPort, RootUser rootUser) {
+record Startup(String version, WebPort webPort, RootUser rootUser) {
     /// Returns the parts of a run. Nothing listens yet.
-    static Startup of(ServerConfig config, Listening listening, SecretFiles secrets) {
-        return new Startup(new WebPort(config, listening), new RootUser(config, listening, secrets.rootPassword()));
+    static Startup of(ServerConfig config, String version, Listening listening, SecretFiles secrets) {
+        RootUser rootUser = new RootUser(config, listening, secrets.rootPassword());
+        return new Startup(version, new WebPort(config, listening), rootUser);
     }
 }

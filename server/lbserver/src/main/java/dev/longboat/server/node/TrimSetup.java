@@ -53,7 +53,7 @@ public record TrimSetup(ServerConfig config) {
                 .settings()
                 .retention();
         if (holdsEtcdKeys() && retention instanceof Retention.Versions) {
-            throw fault((config.etcd().isPresent() ? "etcd-port" : "follow") + ": in this store, "
+            throw new ConfigException((config.etcd().isPresent() ? "etcd-port" : "follow") + ": in this store, "
                     + RetentionText.told(retention)
                     + ", so watches would skip versions; start without this option, and run lbclient retention all");
         }
@@ -62,7 +62,7 @@ public record TrimSetup(ServerConfig config) {
             try {
                 SiteEpochs.checkMayBeSite(store.core());
             } catch (IllegalArgumentException e) {
-                throw fault("site: " + e.getMessage());
+                throw new ConfigException("site: " + e.getMessage());
             }
         }
     }
@@ -70,17 +70,14 @@ public record TrimSetup(ServerConfig config) {
     private void checkRules(Store store, Retention retention) throws ConfigException {
         List<RetentionRule> rules = config.trim().rules().orElse(List.of());
         if (!rules.isEmpty() && isSite(store)) {
-            throw fault("retention-for: this store is a site, which must keep one history for the other sites");
+            throw new ConfigException(
+                    "retention-for: this store is a site, which must keep one history for the other sites");
         }
         try {
             var _ = RetentionRule.checked(rules, retention);
         } catch (IllegalArgumentException e) {
-            throw fault("retention-for: " + e.getMessage());
+            throw new ConfigException("retention-for: " + e.getMessage());
         }
-    }
-
-    private static ConfigException fault(String sentence) {
-        return new ConfigException(List.of(sentence));
     }
 
     /// Whether a store [is empty][#isEmpty] and has no trim settings.

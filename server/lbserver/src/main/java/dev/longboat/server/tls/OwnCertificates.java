@@ -116,10 +116,9 @@ public final class OwnCertificates {
     /// No certificate outlasts its CA, so one that ends with it is as good as a new one.
     private boolean isTimely(X509Certificate certificate, Instant now) {
         Instant end = certificate.getNotAfter().toInstant();
+        Instant endOfCa = authority.own().certificate().getNotAfter().toInstant();
         return !certificate.getNotBefore().toInstant().isAfter(now)
-                && (end.isAfter(now.plus(AHEAD))
-                        || end.equals(
-                                authority.own().certificate().getNotAfter().toInstant()));
+                && (end.isAfter(now.plus(AHEAD)) || end.equals(endOfCa));
     }
 
     /// Gives the server a certificate of this CA, unless it is the present one.
@@ -152,12 +151,8 @@ public final class OwnCertificates {
     }
 
     private static TlsFiles filesIn(Path directory) {
-        return new TlsFiles(
-                directory.resolve("server.crt"),
-                directory.resolve("server.key"),
-                Optional.of(directory.resolve(Authority.CERTIFICATE_FILE)),
-                false,
-                false);
+        Optional<Path> authority = Optional.of(directory.resolve(Authority.CERTIFICATE_FILE));
+        return new TlsFiles(directory.resolve("server.crt"), directory.resolve("server.key"), authority, false, false);
     }
 
     /// Returns the fingerprint by which clients recognise the authority.
@@ -195,12 +190,10 @@ public final class OwnCertificates {
     /// Returns the name of this machine, without asking the network for it.
     public static Optional<String> machineName() {
         try {
-            return Optional.of(
-                            Files.exists(MACHINE_NAME)
-                                    ? Files.readString(MACHINE_NAME)
-                                    : OperatingSystem.here().nodeName())
-                    .map(String::strip)
-                    .filter(name -> name.matches("[A-Za-z0-9-]{1,63}(\\.[A-Za-z0-9-]{1,63})*"));
+            String name = Files.exists(MACHINE_NAME)
+                    ? Files.readString(MACHINE_NAME)
+                    : OperatingSystem.here().nodeName();
+            return Optional.of(name.strip()).filter(it -> it.matches("[A-Za-z0-9-]{1,63}(\\.[A-Za-z0-9-]{1,63})*"));
         } catch (IOException _) {
             return Optional.empty();
         }

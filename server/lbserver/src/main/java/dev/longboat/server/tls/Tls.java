@@ -233,19 +233,13 @@ public final class Tls {
     }
 
     private SslContextBuilder builder() {
+        ClientAuth ofClients = files.requiresClient() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL;
         return SslContextBuilder.forServer(key)
                 .sslProvider(SslProvider.JDK)
                 .protocols(VERSIONS)
                 .trustManager(trust)
                 .sessionTimeout(SESSION_SECONDS)
-                .clientAuth(clientAuth());
-    }
-
-    private ClientAuth clientAuth() {
-        if (!asksClients()) {
-            return ClientAuth.NONE;
-        }
-        return files.requiresClient() ? ClientAuth.REQUIRE : ClientAuth.OPTIONAL;
+                .clientAuth(asksClients() ? ofClients : ClientAuth.NONE);
     }
 
     private boolean asksClients() {
