@@ -62,13 +62,6 @@ public record Author(long number, String name, boolean isNew) {
         return (isShort ? key.putInt((int) number) : key.putLong(number)).array();
     }
 
-    private static long numberIn(byte[] storedKey) {
-        ByteBuffer key = ByteBuffer.wrap(storedKey);
-        return storedKey.length == KEY_BYTES
-                ? Integer.toUnsignedLong(key.getInt(NUMBER_OFFSET))
-                : key.getLong(NUMBER_OFFSET);
-    }
-
     /// Returns the change that keeps the name.
     public Change.Put row(Moment at) {
         return new Change.Put(at, at.revision(), 1, 0, new Stored.Inline(name.getBytes(StandardCharsets.UTF_8)));
@@ -86,9 +79,7 @@ public record Author(long number, String name, boolean isNew) {
 
     /// Whether this is the key of the row of an author.
     public static boolean isAuthor(byte[] storedKey) {
-        return (storedKey.length == KEY_BYTES || storedKey.length == LONG_KEY_BYTES)
-                && storedKey[0] == StoredKeys.SYSTEM
-                && storedKey[1] == KIND;
+        return StoredKeys.isOwn(storedKey, KIND, KEY_BYTES) || StoredKeys.isOwn(storedKey, KIND, LONG_KEY_BYTES);
     }
 
     /// Returns the author whose name a row keeps.
@@ -96,7 +87,9 @@ public record Author(long number, String name, boolean isNew) {
     /// @throws IllegalArgumentException when the row has no name
     public static Author of(byte[] storedKey, Change change) {
         if (change instanceof Change.Put put && put.value() instanceof Stored.Inline(byte[] bytes)) {
-            return new Author(numberIn(storedKey), new String(bytes, StandardCharsets.UTF_8), false);
+            ByteBuffer key = ByteBuffer.wrap(storedKey).position(NUMBER_OFFSET);
+            long number = storedKey.length == KEY_BYTES ? Integer.toUnsignedLong(key.getInt()) : key.getLong();
+            return new Author(number, new String(bytes, StandardCharsets.UTF_8), false);
         }
         throw new IllegalArgumentException("the row of an author has no name");
     }

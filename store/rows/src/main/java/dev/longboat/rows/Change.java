@@ -5,7 +5,6 @@ import dev.longboat.api.KeyVersion;
 
 /// What happened to a key at a moment: one row of the store. Immutable.
 public sealed interface Change {
-    /// Returns when it happened.
     Moment at();
 
     /// The key got a value.
@@ -14,6 +13,11 @@ public sealed interface Change {
     /// @param version how many puts the key has had since then, including this one
     /// @param lease the lease that the key belongs to, or 0 for none
     record Put(Moment at, long createRevision, long version, long lease, Stored value) implements Change {
+        /// Returns one of the store's own rows that has three numbers, and no value.
+        public static Put own(Moment at, long createRevision, long version, long lease) {
+            return new Put(at, createRevision, version, lease, Stored.Inline.EMPTY);
+        }
+
         /// Returns what callers are told of the version.
         ///
         /// @param author the name of its author; empty for nobody

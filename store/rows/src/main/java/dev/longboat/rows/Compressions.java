@@ -43,12 +43,6 @@ public final class Compressions {
             byId = Map.copyOf(byId);
             broken = List.copyOf(broken);
         }
-
-        Optional<ValueCompression> named(String name) {
-            return byId.values().stream()
-                    .filter(each -> each.name().equals(name))
-                    .findFirst();
-        }
     }
 
     private Found found() {
@@ -90,7 +84,9 @@ public final class Compressions {
 
     /// Returns the compression with a name; empty when there is none.
     public Optional<ValueCompression> find(String name) {
-        return found().named(name);
+        return found().byId().values().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst();
     }
 
     /// Returns the compression with a name, after a test that it works.

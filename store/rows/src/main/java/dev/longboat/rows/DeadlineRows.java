@@ -48,26 +48,19 @@ public final class DeadlineRows {
     ///
     /// @param index that of the entry with the effect
     public static Effect deadline(long lease, long millis, long index, Moment at) {
-        return effect(lease, index, new Change.Put(at, 0, 0, millis, new Stored.Inline(new byte[0])));
+        return effect(lease, index, Change.Put.own(at, 0, 0, millis));
     }
 
     private static Effect effect(long lease, long index, Change.Put row) {
-        byte[] key = ByteBuffer.allocate(KEY_BYTES)
-                .put(first())
-                .putLong(lease)
-                .putLong(~index)
-                .array();
-        return new Effect(key, row, 0);
+        return new Effect(
+                StoredKeys.own(DEADLINE, lease, KEY_BYTES).putLong(~index).array(), row, 0);
     }
 
     /// Returns the effect that stores the uptime.
     ///
     /// @param index that of the entry with the effect
     public static Effect uptime(long millis, Reading time, long index, Moment at) {
-        return effect(
-                UPTIME,
-                index,
-                new Change.Put(at, time.realMillis(), time.wallMillis(), millis, new Stored.Inline(new byte[0])));
+        return effect(UPTIME, index, Change.Put.own(at, time.realMillis(), time.wallMillis(), millis));
     }
 
     /// Returns the deadline of an expiring lease by the wall clock; 0 if the rows lack it.
@@ -82,15 +75,14 @@ public final class DeadlineRows {
     }
 
     private static Optional<Change> newest(RowCursor rows, long lease) throws IOException {
-        rows.seek(ByteBuffer.allocate(KEY_BYTES).put(first()).putLong(lease).array(), Long.MAX_VALUE);
+        rows.seek(StoredKeys.own(DEADLINE, lease, KEY_BYTES).array(), Long.MAX_VALUE);
         return rows.valid() && isKey(rows.key()) && lease(rows.key()) == lease
                 ? Optional.of(VersionReader.changeAt(rows))
                 : Optional.empty();
     }
 
-    /// Whether this is the stored key of such a row.
     public static boolean isKey(byte[] storedKey) {
-        return storedKey.length == KEY_BYTES && storedKey[0] == StoredKeys.SYSTEM && storedKey[1] == DEADLINE;
+        return StoredKeys.isOwn(storedKey, DEADLINE, KEY_BYTES);
     }
 
     /// Returns the id of the lease, or [#UPTIME], from the stored key of a row.

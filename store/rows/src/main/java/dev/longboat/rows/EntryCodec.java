@@ -174,29 +174,20 @@ public final class EntryCodec {
             Extension extension,
             List<Transacted> transactions,
             long horizon) {
-        int start = target.position();
-        begin(target, horizon == 0 ? 0 : HORIZON, new Head(transactions.size(), baseRevision, commitTime));
-        extend(target, start, extension);
+        begin(target, horizon == 0 ? 0 : HORIZON, new Head(transactions.size(), baseRevision, commitTime), extension);
         for (Transacted transaction : transactions) {
             encode(target, transaction.author());
-            Varint.put(target, transaction.effects().size());
-            for (Effect effect : transaction.effects()) {
-                EffectCodec.encode(target, effect);
-            }
+            encodeAll(target, transaction.effects());
         }
         if (horizon != 0) {
             Varint.put(target, horizon);
         }
     }
 
-    /// Gives the entry at `start`, whose head has just been written, its extension.
-    private static void extend(ByteBuffer target, int start, Extension extension) {
-        if (extension.features() != 0) {
-            boolean hasDeadlines = (extension.features() & DEADLINE_FEATURE) != 0;
-            target.put(start + VERSION_OFFSET, (byte) (hasDeadlines ? VERSION_WITH_DEADLINES : VERSION_WITH_FEATURES));
-            target.putShort(start + FEATURES_OFFSET, (short) extension.features());
-            Varint.put(target, extension.ownEffects().size());
-            extension.ownEffects().forEach(effect -> EffectCodec.encode(target, effect));
+    private static void encodeAll(ByteBuffer target, List<Effect> effects) {
+        Varint.put(target, effects.size());
+        for (Effect effect : effects) {
+            EffectCodec.encode(target, effect);
         }
     }
 
@@ -225,20 +216,18 @@ public final class EntryCodec {
     /// @param notes the effects that need the revision, which the draft does not know
     public static void encodeDraftCommit(
             ByteBuffer target, long baseRevision, long commitTime, Draft draft, List<Effect> notes) {
-        int start = target.position();
-        begin(target, 0, new Head(1, baseRevision, commitTime));
-        extend(target, start, new Extension(notes.isEmpty() ? 0 : DEADLINE_FEATURE, List.of()));
+        Extension extension = new Extension(notes.isEmpty() ? 0 : DEADLINE_FEATURE, List.of());
+        begin(target, 0, new Head(1, baseRevision, commitTime), extension);
         target.put((byte) COMMITS_DRAFT).putLong(draft.id());
         Varint.put(target, draft.chunks().size());
         if (!notes.isEmpty()) {
-            Varint.put(target, notes.size());
-            notes.forEach(effect -> EffectCodec.encode(target, effect));
+            encodeAll(target, notes);
         }
     }
 
     /// Encodes an entry that changes nothing but the settings of the store.
     public static void encode(ByteBuffer target, long baseRevision, long commitTime, StoreSettings settings) {
-        begin(target, SETTINGS, new Head(0, baseRevision, commitTime));
+        begin(target, SETTINGS, new Head(0, baseRevision, commitTime), Extension.NONE);
         SettingsCodec.encode(target, settings);
     }
 
@@ -246,9 +235,7 @@ public final class EntryCodec {
     ///
     /// @param feature the bit of the feature that a reader needs for it
     public static void encode(ByteBuffer target, long baseRevision, long commitTime, long feature, TrimState state) {
-        int start = target.position();
-        begin(target, TRIM_STATE, new Head(0, baseRevision, commitTime));
-        extend(target, start, new Extension(feature, List.of()));
+        begin(target, TRIM_STATE, new Head(0, baseRevision, commitTime), new Extension(feature, List.of()));
         state.encode(target);
     }
 
@@ -257,28 +244,26 @@ public final class EntryCodec {
     /// @param feature the bit of the feature that a reader needs for it
     public static void encodeAdvance(
             ByteBuffer target, long baseRevision, long commitTime, long feature, long revision) {
-        int start = target.position();
-        begin(target, ADVANCE, new Head(0, baseRevision, commitTime));
-        extend(target, start, new Extension(feature, List.of()));
+        begin(target, ADVANCE, new Head(0, baseRevision, commitTime), new Extension(feature, List.of()));
         target.putLong(revision);
     }
 
     /// Encodes an entry with a note, which the replicas of a store keep for their own purposes. It
     /// builds on no revision, so it changes nothing else.
     public static void encodeNote(ByteBuffer target, byte[] note) {
-        begin(target, NOTE, new Head(0, 0, 0));
+        begin(target, NOTE, new Head(0, 0, 0), Extension.NONE);
         target.put(note);
     }
 
-    private static void begin(ByteBuffer target, int behind, Head head) {
-        int start = target.position();
-        target.putInt(start, 0);
-        target.put(start + VERSION_OFFSET, (byte) VERSION);
-        target.put(start + BEHIND_OFFSET, (byte) behind);
-        target.putInt(start + COUNT_OFFSET, head.transactions());
-        target.putLong(start + BASE_REVISION_OFFSET, head.baseRevision());
-        target.putLong(start + COMMIT_TIME_OFFSET, head.commitTime());
-        target.position(start + HEAD_BYTES);
+    private static void begin(ByteBuffer target, int behind, Head head, Extension extension) {
+        long features = extension.features();
+        int extended = (features & DEADLINE_FEATURE) == 0 ? VERSION_WITH_FEATURES : VERSION_WITH_DEADLINES;
+        target.put((byte) (features == 0 ? VERSION : extended)).put((byte) behind);
+        target.putShort((short) features).putInt(head.transactions());
+        target.putLong(head.baseRevision()).putLong(head.commitTime());
+        if (features != 0) {
+            encodeAll(target, extension.ownEffects());
+        }
     }
 
     /// Decodes the head of an entry.
@@ -304,10 +289,8 @@ public final class EntryCodec {
             throw new IllegalArgumentException("an entry of version " + version + "." + behind
                     + ", this build reads up to version " + VERSION_WITH_DEADLINES);
         }
-        return new Head(
-                transactions,
-                payload.getLong(start + BASE_REVISION_OFFSET),
-                payload.getLong(start + COMMIT_TIME_OFFSET));
+        long baseRevision = payload.getLong(start + BASE_REVISION_OFFSET);
+        return new Head(transactions, baseRevision, payload.getLong(start + COMMIT_TIME_OFFSET));
     }
 
     /// Returns the revision of the store after an entry that is not void.

@@ -2,7 +2,6 @@ package dev.longboat.rows;
 
 import dev.longboat.api.Lease;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -20,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 /// @param deadlineMillis in the store's real time; see [DeadlineRows]
 public record FormerLease(Lease lease, long deadlineMillis) {
     private static final byte KIND = 'x';
-    private static final int KEY_BYTES = 2 + Long.BYTES;
 
     /// How long a row stays in a store that keeps a number of versions, and so has no horizon.
     private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(1);
@@ -28,7 +26,7 @@ public record FormerLease(Lease lease, long deadlineMillis) {
     /// Returns the former lease of the version of a revision; empty if that was revoked, has
     /// expired or is forgotten.
     public static Optional<FormerLease> of(long lease, long revision, RowSource set) throws IOException {
-        return set.find(key(lease), Long.MAX_VALUE).orElse(null) instanceof Change.Put row
+        return set.find(StoredKeys.own(KIND, lease), Long.MAX_VALUE).orElse(null) instanceof Change.Put row
                         && row.createRevision() <= revision
                         && revision <= row.at().revision()
                 ? Optional.of(new FormerLease(
@@ -38,21 +36,18 @@ public record FormerLease(Lease lease, long deadlineMillis) {
 
     /// Returns the effect that stores this.
     public Effect stored(Moment at) {
-        Stored empty = new Stored.Inline(new byte[0]);
-        return new Effect(
-                key(lease.id()),
-                new Change.Put(at, lease.revision(), deadlineMillis, lease.ttl().toMillis(), empty),
-                0);
+        Change row =
+                Change.Put.own(at, lease.revision(), deadlineMillis, lease.ttl().toMillis());
+        return new Effect(StoredKeys.own(KIND, lease.id()), row, 0);
     }
 
     /// Returns the effect that withdraws this, because the lease exists again.
     public Effect withdrawn(Moment at) {
-        return new Effect(key(lease.id()), new Change.Delete(at), 0);
+        return new Effect(StoredKeys.own(KIND, lease.id()), new Change.Delete(at), 0);
     }
 
-    /// Whether this is the stored key of such a row.
     public static boolean isKey(byte[] storedKey) {
-        return storedKey.length == KEY_BYTES && storedKey[0] == StoredKeys.SYSTEM && storedKey[1] == KIND;
+        return StoredKeys.isOwn(storedKey, KIND, StoredKeys.NUMBERED_BYTES);
     }
 
     /// Whether a version may still come back that needs a row.
@@ -62,13 +57,5 @@ public record FormerLease(Lease lease, long deadlineMillis) {
                 && row.at().revision() >= reach.horizon()
                 && reach.versionsMax() > 1
                 && (!reach.limitsVersions() || row.at().stamp() > lastCommitTime - KEPT_MILLIS);
-    }
-
-    private static byte[] key(long lease) {
-        return ByteBuffer.allocate(KEY_BYTES)
-                .put(StoredKeys.SYSTEM)
-                .put(KIND)
-                .putLong(lease)
-                .array();
     }
 }

@@ -100,9 +100,10 @@ public final class HistoryFilter {
             stays = newest || isSeen(rowKey, change);
         }
         if (stays) {
-            keep(change);
+            emit(true);
+            held = change;
         }
-        if (!(change instanceof Change.Removal) && !isRemoved(change)) {
+        if (!(change instanceof Change.Removal) && !removals.cover(change.at().revision())) {
             ended |= reach.endsAt(change) && !mayBeErased(rowKey, change);
             firstLeft = Math.max(firstLeft, change.at().revision());
         }
@@ -143,10 +144,8 @@ public final class HistoryFilter {
     /// before it. In that case an earlier version is what can be seen at the horizon. A delete is
     /// only taken away together with everything before it.
     private boolean mayBeErased(byte[] rowKey, Change change) throws IOException {
-        if (!(change instanceof Change.Put) || change.at().previousRevision() == 0) {
-            return false;
-        }
-        return isRemovedAbove(rowKey, change.at().revision());
+        Moment at = change.at();
+        return change instanceof Change.Put && at.previousRevision() != 0 && isRemovedAbove(rowKey, at.revision());
     }
 
     /// Whether a removal outside this merge is newer than `revision`.
@@ -157,30 +156,18 @@ public final class HistoryFilter {
     /// Whether a watch that begins from now on may be told of the removal with the revision
     /// `removal`.
     private boolean isTold(long removal) {
-        return removal >= Math.max(1, reach.horizon()) && !reach.limitsVersions() && !isRemoved(removal);
+        return removal >= Math.max(1, reach.horizon()) && !reach.limitsVersions() && !removals.cover(removal);
     }
 
     private boolean isSeen(byte[] rowKey, Change change) throws IOException {
-        if (ended || isRemoved(change) || above.takesAway(rowKey, change.at().revision())) {
+        long revision = change.at().revision();
+        if (ended || removals.cover(revision) || above.takesAway(rowKey, revision)) {
             return false;
         }
         if (reach.isBeyond(change.at(), lastOrdinal) && firstLeft > 0 && !isRemovedAbove(rowKey, firstLeft)) {
             return false;
         }
         return !(bottom && !isSite && reach.leavesOut(change));
-    }
-
-    private boolean isRemoved(Change change) {
-        return isRemoved(change.at().revision());
-    }
-
-    private boolean isRemoved(long revision) {
-        return removals.cover(revision);
-    }
-
-    private void keep(Change change) throws IOException {
-        emit(true);
-        held = change;
     }
 
     private void emit(boolean shadows) throws IOException {

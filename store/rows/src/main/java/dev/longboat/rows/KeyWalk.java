@@ -158,7 +158,7 @@ final class KeyWalk {
         boolean byTrim = !sight.skipsForgotten()
                 && trim().filter(it -> sight.isBounded() || it.at().revision() > sight.revisionMax())
                         .isPresent();
-        if ((byRetention || byTrim) && oldest != null && !isDropped(oldest) && isForgotten(oldest)) {
+        if ((byRetention || byTrim) && oldest != null && isForgotten(oldest)) {
             throw RevisionException.forgotten(
                     Key.ofStored(storedKey), sight.revisionMax(), oldest.at().revision());
         }
@@ -207,14 +207,11 @@ final class KeyWalk {
     /// there may have been one that is hidden.
     private boolean isForgotten(Change oldest) {
         Moment at = oldest.at();
-        if (sight.sees(at) || at.previousRevision() == 0 || sight.ordinalMax() < 1) {
+        boolean isDropped = !(oldest instanceof Change.Put) && reach.drops(storedKey, at);
+        if (isDropped || sight.sees(at) || at.previousRevision() == 0 || sight.ordinalMax() < 1) {
             return false;
         }
         return !(oldest instanceof Change.Put put && sight.endsBefore(put));
-    }
-
-    private boolean isDropped(Change left) {
-        return !(left instanceof Change.Put) && reach.drops(storedKey, left.at());
     }
 
     /// Moves to the next row, unless the cursor has been moved since the last one was read.

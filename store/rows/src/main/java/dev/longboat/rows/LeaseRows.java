@@ -74,21 +74,14 @@ public final class LeaseRows {
     }
 
     static byte[] ofLease(long id) {
-        return head(LEASE, id, 0).array();
+        return StoredKeys.own(LEASE, id);
     }
 
     /// Returns the effect that grants a lease at this moment.
     public static Effect granted(Lease lease, Kind kind, Moment at) {
-        return new Effect(
-                ofLease(lease.id()),
-                new Change.Put(
-                        at, lease.revision(), kind.number(), lease.ttl().toMillis(), new Stored.Inline(new byte[0])),
-                0);
-    }
-
-    /// Whether the lease of this row ends with its last key.
-    public static boolean isImplicit(Change.Put row) {
-        return Kind.of(row) != Kind.GRANTED;
+        Change row =
+                Change.Put.own(at, lease.revision(), kind.number(), lease.ttl().toMillis());
+        return new Effect(ofLease(lease.id()), row, 0);
     }
 
     /// Returns the row that a lease had at a revision, unless a merge has left it out.
@@ -117,17 +110,17 @@ public final class LeaseRows {
 
     /// Returns the stored key of a leased key's row.
     public static byte[] ofLeasedKey(long id, byte[] key) {
-        return head(LEASED_KEY, id, key.length).put(key).array();
+        return StoredKeys.own(LEASED_KEY, id, KEY_OFFSET + key.length).put(key).array();
     }
 
     /// Whether this is the stored key of a lease's row.
     public static boolean isLease(byte[] storedKey) {
-        return isOf(storedKey, LEASE) && storedKey.length == KEY_OFFSET;
+        return StoredKeys.isOwn(storedKey, LEASE, KEY_OFFSET);
     }
 
     /// Whether this is the stored key of a leased key's row.
     public static boolean isLeasedKey(byte[] storedKey) {
-        return isOf(storedKey, LEASED_KEY) && storedKey.length > KEY_OFFSET;
+        return storedKey.length > KEY_OFFSET && StoredKeys.isOwn(storedKey) && storedKey[1] == LEASED_KEY;
     }
 
     /// Returns the id of the lease from the stored key of either kind of row.
@@ -140,17 +133,6 @@ public final class LeaseRows {
         byte[] key = Arrays.copyOfRange(storedKey, KEY_OFFSET - 1, storedKey.length);
         key[0] = Keyspace.DATA.id();
         return Key.ofStored(key);
-    }
-
-    private static boolean isOf(byte[] storedKey, byte kind) {
-        return storedKey.length >= KEY_OFFSET && storedKey[0] == StoredKeys.SYSTEM && storedKey[1] == kind;
-    }
-
-    private static ByteBuffer head(byte kind, long id, int keyBytes) {
-        return ByteBuffer.allocate(KEY_OFFSET + keyBytes)
-                .put(StoredKeys.SYSTEM)
-                .put(kind)
-                .putLong(id);
     }
 
     /// Looks at the newest versions of keys.
@@ -180,8 +162,7 @@ public final class LeaseRows {
         public Keys(RowSource set, long began, Lease lease, byte[] from) throws IOException {
             this.rows = set.cursor(Interest.changedFrom(lease.revision()));
             this.began = began;
-            this.end = ofLease(lease.id() + 1);
-            this.end[1] = LEASED_KEY;
+            this.end = StoredKeys.own(LEASED_KEY, lease.id() + 1);
             try {
                 rows.seek(ofLeasedKey(lease.id(), from), Long.MAX_VALUE);
             } catch (IOException | RuntimeException e) {
@@ -229,7 +210,7 @@ public final class LeaseRows {
         }
 
         private Optional<Key> next() throws IOException {
-            for (int steps = 0; isWithin(); steps++) {
+            for (int steps = 0; rows.valid() && Arrays.compareUnsigned(rows.key(), end) < 0; steps++) {
                 boolean isNew = !Arrays.equals(rows.key(), last);
                 if (isNew && rows.revision() <= began) {
                     last = rows.key().clone();
@@ -243,10 +224,6 @@ public final class LeaseRows {
                 }
             }
             return Optional.empty();
-        }
-
-        private boolean isWithin() {
-            return rows.valid() && Arrays.compareUnsigned(rows.key(), end) < 0;
         }
 
         @Override

@@ -30,7 +30,6 @@ public record Moment(
         this(revision, subRevision, ordinal, stamp, previousRevision, removalRevision, 0, false);
     }
 
-    /// Returns the same moment with an author.
     public Moment by(long number) {
         return new Moment(revision, subRevision, ordinal, stamp, previousRevision, removalRevision, number, settled);
     }

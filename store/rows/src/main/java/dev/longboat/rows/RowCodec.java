@@ -57,7 +57,9 @@ public final class RowCodec {
 
     /// Returns the most bytes that the payload of a change takes.
     public static int bytesMax(Change change) {
-        return FIXED_BYTES_MAX + (change instanceof Change.Put put ? inlineBytes(put.value()) : 0);
+        return change instanceof Change.Put put && Stored.bytesOf(put.value()) instanceof Stored.Inline(byte[] bytes)
+                ? FIXED_BYTES_MAX + bytes.length
+                : FIXED_BYTES_MAX;
     }
 
     /// Returns about how many bytes the payload of a change takes.
@@ -83,14 +85,6 @@ public final class RowCodec {
         return change instanceof Change.Removal removal
                 ? Varint.put(target, Varint.put(target, at, removal.from()), removal.to())
                 : at;
-    }
-
-    private static int inlineBytes(Stored value) {
-        return switch (value) {
-            case Stored.Inline inline -> inline.bytes().length;
-            case Stored.Compressed compressed -> inlineBytes(compressed.bytes());
-            case Stored.Framed _, Stored.Scattered _, Stored.Uploaded _ -> 0;
-        };
     }
 
     /// Reads a change from its row.

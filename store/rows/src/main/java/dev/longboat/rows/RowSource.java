@@ -14,7 +14,6 @@ public interface RowSource {
     /// Returns a cursor over the rows of interest. It may meet other rows too.
     RowCursor cursor(Interest interest) throws IOException;
 
-    /// Returns a cursor over all rows.
     default RowCursor cursor() throws IOException {
         return cursor(Interest.ALL);
     }

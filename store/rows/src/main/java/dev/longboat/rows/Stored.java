@@ -8,8 +8,15 @@ public sealed interface Stored {
     /// The value's length in bytes.
     long length();
 
+    /// Returns where the bytes are that are stored for a value, compressed or not.
+    static Stored bytesOf(Stored value) {
+        return value instanceof Compressed compressed ? compressed.bytes() : value;
+    }
+
     /// The value is in the row itself. The array is never changed.
     record Inline(byte[] bytes) implements Stored {
+        public static final Inline EMPTY = new Inline(new byte[0]);
+
         @Override
         public long length() {
             return bytes.length;

@@ -1,6 +1,7 @@
 package dev.longboat.rows;
 
 import dev.longboat.api.internal.Keyspace;
+import java.nio.ByteBuffer;
 import java.util.Locale;
 
 /// Tells apart the keys in rows. Each begins with the byte of its keyspace, so a scan of one
@@ -9,6 +10,9 @@ public final class StoredKeys {
     /// The keyspace of the store's own rows.
     public static final byte SYSTEM = 0;
 
+    /// The length of a key that [#own(byte, long)] makes.
+    public static final int NUMBERED_BYTES = 2 + Long.BYTES;
+
     private static final int KEY_BYTES_SHOWN = 40;
 
     private StoredKeys() {}
@@ -16,6 +20,21 @@ public final class StoredKeys {
     /// Whether this is a row that the store keeps for itself, such as a lease.
     public static boolean isOwn(byte[] stored) {
         return stored[0] == SYSTEM;
+    }
+
+    /// Whether this is the key of one of the store's own rows with this kind and length.
+    public static boolean isOwn(byte[] stored, byte kind, int length) {
+        return stored.length == length && stored[0] == SYSTEM && stored[1] == kind;
+    }
+
+    /// Returns the key of one of the store's own rows: its kind, and a big-endian number.
+    public static byte[] own(byte kind, long number) {
+        return own(kind, number, NUMBERED_BYTES).array();
+    }
+
+    /// Begins such a key in a buffer that has room for more.
+    public static ByteBuffer own(byte kind, long number, int length) {
+        return ByteBuffer.allocate(length).put(SYSTEM).put(kind).putLong(number);
     }
 
     /// Whether this is the key of a program, and not of what is known about its users.

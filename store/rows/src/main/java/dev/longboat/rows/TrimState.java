@@ -67,7 +67,6 @@ public record TrimState(
                 : this;
     }
 
-    /// Returns this state with another compacted revision.
     public TrimState compactedTo(long revision) {
         return new TrimState(revision, droppedBelow, settings, prefixes, waitingSinceMillis);
     }

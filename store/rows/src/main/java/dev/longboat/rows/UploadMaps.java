@@ -58,10 +58,8 @@ public final class UploadMaps {
         boolean compressed = source.get(start + COMPRESSED_OFFSET) != 0;
         ByteBuffer map = payload.slice(start + HEAD_BYTES, payload.remaining() - HEAD_BYTES);
         Pointer pointer = Pointer.to(at.plus(HEAD_BYTES), generation, map);
-        known.put(
-                source.getLong(start),
-                new Mapped(
-                        new Stored.Scattered(length, pointer, compressed), ExtentMap.decode(map, length, compressed)));
+        Stored.Scattered value = new Stored.Scattered(length, pointer, compressed);
+        known.put(source.getLong(start), new Mapped(value, ExtentMap.decode(map, length, compressed)));
     }
 
     /// Describes the payload of a map's frame for people.

@@ -49,12 +49,10 @@ public final class VersionReader {
         return !sight.isBounded() && !forgets();
     }
 
-    /// The store's revision when the read began.
     public long began() {
         return began;
     }
 
-    /// The newest revision that the read sees.
     public long revisionMax() {
         return sight.revisionMax();
     }
@@ -83,11 +81,7 @@ public final class VersionReader {
             Optional<Change> first = sight.sees(newest.get().at()) ? newest : set.find(storedKey, sight.revisionMax());
             return first.flatMap(VersionReader::live);
         }
-        try (RowCursor cursor = set.cursor()) {
-            cursor.seek(storedKey, began);
-            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
-            return firstSeen(walk, walk.nextFrom(sight.revisionMax()));
-        }
+        return newestSeen(storedKey).flatMap(VersionReader::live);
     }
 
     /// Whether the newest change of a key up to the view's revision decides what the read sees of
@@ -248,24 +242,20 @@ public final class VersionReader {
                 return live(first);
             }
         }
-        KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
-        return firstSeen(walk, walk.nextFrom(sight.revisionMax()));
+        return newestSeen(cursor, storedKey).flatMap(VersionReader::live);
     }
 
     /// Returns the newest put or delete of a key that the read sees.
     public Optional<Change> newestSeen(byte[] storedKey) throws IOException {
         try (RowCursor cursor = set.cursor()) {
             cursor.seek(storedKey, began);
-            KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
-            return firstChange(walk, walk.nextFrom(sight.revisionMax()));
+            return newestSeen(cursor, storedKey);
         }
     }
 
-    /// Returns the version that the read sees.
-    ///
-    /// @param first the change to begin with
-    private Optional<Change.Put> firstSeen(KeyWalk walk, Optional<Change> first) throws IOException {
-        return firstChange(walk, first).flatMap(VersionReader::live);
+    private Optional<Change> newestSeen(RowCursor cursor, byte[] storedKey) throws IOException {
+        KeyWalk walk = new KeyWalk(cursor, storedKey, reach, sight);
+        return firstChange(walk, walk.nextFrom(sight.revisionMax()));
     }
 
     private Optional<Change> firstChange(KeyWalk walk, Optional<Change> first) throws IOException {

@@ -30,10 +30,9 @@ public final class Failures {
 
     /// Translates a failed read. The requested key cannot be read, and everything else goes on.
     public static StoreException ofRead(IOException e) {
-        if (e instanceof ExhaustedException exhausted) {
-            return exhausted(exhausted);
-        }
-        return new CorruptionException("a read failed: " + e.getMessage(), e);
+        return e instanceof ExhaustedException exhausted
+                ? exhausted(exhausted)
+                : new CorruptionException("a read failed: " + e.getMessage(), e);
     }
 
     /// Translates an unexpected exception in the evaluation of a transaction. Only rows that make

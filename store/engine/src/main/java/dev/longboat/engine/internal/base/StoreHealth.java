@@ -43,11 +43,6 @@ public final class StoreHealth {
         public boolean cancel(boolean mayInterruptIfRunning) {
             return false;
         }
-
-        @Override
-        public <U> CompletableFuture<U> newIncompleteFuture() {
-            return new CompletableFuture<>();
-        }
     }
 
     /// @param callbacks runs code that informs callers, which may block

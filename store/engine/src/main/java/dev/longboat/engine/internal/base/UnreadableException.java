@@ -24,7 +24,6 @@ public final class UnreadableException extends IOException {
     /// A function that reads stored data.
     @FunctionalInterface
     public interface Reading<T> {
-        /// Reads the data.
         T read() throws IOException;
     }
 
@@ -39,6 +38,39 @@ public final class UnreadableException extends IOException {
             throw e;
         } catch (IOException | CorruptionException e) {
             throw new UnreadableException(e);
+        }
+    }
+
+    /// Like [#unlessDamaged], but damage gives another result instead of an exception.
+    public static <T> T orIfDamaged(Reading<T> reading, T otherwise) throws IOException {
+        try {
+            return unlessDamaged(reading);
+        } catch (UnreadableException _) {
+            return otherwise;
+        }
+    }
+
+    /// A [Reading] without a result.
+    @FunctionalInterface
+    public interface Action {
+        void run() throws IOException;
+    }
+
+    /// Like [#unlessDamaged], for an action.
+    public static void runUnlessDamaged(Action action) throws IOException {
+        unlessDamaged(() -> {
+            action.run();
+            return true;
+        });
+    }
+
+    /// Runs an action, and returns false if it has ended at damage.
+    public static boolean succeeds(Action action) throws IOException {
+        try {
+            runUnlessDamaged(action);
+            return true;
+        } catch (UnreadableException _) {
+            return false;
         }
     }
 }

@@ -16,7 +16,6 @@ public final class WorkerDriver implements Pace {
     private static final long URGENT_MILLIS = 10;
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    /// The work.
     @FunctionalInterface
     public interface Work {
         /// Does one piece of the work.

@@ -32,7 +32,6 @@ public final class WriteBudget {
         taken.addAndGet(bytes);
     }
 
-    /// Gives memory back.
     public void release(long bytes) {
         taken.addAndGet(-bytes);
     }

@@ -17,9 +17,11 @@ import dev.longboat.rows.Moment;
 import dev.longboat.rows.SettingsCodec;
 import dev.longboat.rows.TrimState;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /// Carries out the proposals that have a step of their own: changes of the settings and of the
 /// revision, the commit of a draft, and work on the journal. Nothing else is in such a step, so
@@ -96,12 +98,9 @@ final class AdminStep {
             if (notes != null) {
                 revocations.clear(); // The draft may attach a key that a revocation has passed.
                 answers.add(new Answer(() -> proposal.done().complete(OptionalLong.of(at.revision())), proposal));
-                parts.commit(
-                        term.getAsLong(),
-                        List.of(),
-                        EntryCodec.draftCommitBytesMax(notes),
-                        target -> EntryCodec.encodeDraftCommit(
-                                target, state.revision(), at.stamp(), proposal.draft(), notes));
+                Consumer<ByteBuffer> encoding =
+                        to -> EntryCodec.encodeDraftCommit(to, state.revision(), at.stamp(), proposal.draft(), notes);
+                parts.commit(term.getAsLong(), List.of(), EntryCodec.draftCommitBytesMax(notes), encoding);
             }
         }
     }

@@ -3,11 +3,13 @@ package dev.longboat.engine.internal.commit;
 import dev.longboat.engine.internal.base.WriteBudget;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /// Runs work that belongs to one caller alone, each piece on a virtual thread of its own. This is
@@ -96,6 +98,46 @@ public final class CallerDriver implements Executor, AutoCloseable {
             var _ = threads.get().awaitTermination(CLOSING_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /// A future that a caller has been given, or has derived from such a one. It refuses to be
+    /// waited for on the thread that commits, which alone could complete it. Safe for concurrent
+    /// use.
+    private static final class GivenFuture<T> extends CompletableFuture<T> {
+        private final Writer writer;
+
+        GivenFuture(Writer writer) {
+            this.writer = writer;
+        }
+
+        @Override
+        public T join() {
+            checkMayWait();
+            return super.join();
+        }
+
+        @Override
+        public T get() throws InterruptedException, ExecutionException {
+            checkMayWait();
+            return super.get();
+        }
+
+        @Override
+        public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
+            checkMayWait();
+            return super.get(timeout, unit);
+        }
+
+        private void checkMayWait() {
+            if (!isDone()) {
+                writer.checkMayWait();
+            }
+        }
+
+        @Override
+        public <U> CompletableFuture<U> newIncompleteFuture() {
+            return new GivenFuture<>(writer);
         }
     }
 }

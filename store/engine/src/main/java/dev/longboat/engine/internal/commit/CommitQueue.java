@@ -126,7 +126,6 @@ public final class CommitQueue {
         return isStalled ? !own.isEmpty() : !isEmpty();
     }
 
-    /// Whether a queue is one of these.
     public boolean has(FairQueue queue) {
         return all.contains(queue);
     }
@@ -248,7 +247,6 @@ public final class CommitQueue {
         all.reversed().forEach(FairQueue::putBack);
     }
 
-    /// Fails every waiting proposal.
     public void fail(StoreException e) {
         for (FairQueue queue : all) {
             while (!queue.isEmpty()) {

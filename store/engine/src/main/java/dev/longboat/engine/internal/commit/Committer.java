@@ -14,6 +14,7 @@ import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
+import dev.longboat.engine.internal.lsm.TransactionBudget.Limit;
 import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.engine.internal.space.SpaceGuard;
 import dev.longboat.engine.internal.txn.InFlight;
@@ -187,10 +188,10 @@ public final class Committer {
     private void commit(CommitQueue waiting, List<FairQueue> queues) throws IOException {
         OptionalLong term = replicator.term();
         AppliedState state = parts.state();
-        TableSet set = state.hold();
         boolean hasRealDeadlines = replicator.mayUse(Features.REAL_DEADLINES, log);
-        try (InFlight inFlight = new InFlight(
-                state.revision(), parts.commitTime(), log.lastIndex() + 1, parts.uptime(), hasRealDeadlines)) {
+        try (TableSet set = state.hold();
+                InFlight inFlight = new InFlight(
+                        state.revision(), parts.commitTime(), log.lastIndex() + 1, parts.uptime(), hasRealDeadlines)) {
             TransactionBudget budget = new TransactionBudget(replicator::heartbeat);
             ProposalView view =
                     new ProposalView(set, state, parts.values(), inFlight, revocations, budget, log.featuresInUse());
@@ -212,8 +213,6 @@ public final class Committer {
                         payload -> encode(inFlight, payload));
                 state.leases().mayBeEmpty(inFlight.mayBeEmpty());
             }
-        } finally {
-            set.release();
         }
     }
 
@@ -257,7 +256,7 @@ public final class Committer {
                     queue.answers().add(run(upkeep, proposer));
                 }
                 case Proposal.Transact transact -> {
-                    Optional<TransactionBudget.Limit> allowed = waiting.limit(queue, proposer.isCostly());
+                    Optional<Limit> allowed = waiting.limit(queue, proposer.isCostly());
                     if (proposer.hasEnough()
                             || allowed.isEmpty()
                             || !evaluate(transact, allowed.get(), proposer, waiting, queue)) {
@@ -282,11 +281,7 @@ public final class Committer {
 
     /// @return false when the transaction must wait for the next step
     private boolean evaluate(
-            Proposal.Transact transact,
-            TransactionBudget.Limit allowed,
-            Proposer proposer,
-            CommitQueue waiting,
-            FairQueue queue) {
+            Proposal.Transact transact, Limit allowed, Proposer proposer, CommitQueue waiting, FairQueue queue) {
         Answer answer;
         try {
             switch (proposer.evaluate(transact.transaction(), allowed, queue.yields())) {
@@ -296,11 +291,11 @@ public final class Committer {
                 case Proposer.Outcome.Yielded _ -> {
                     return waiting.yieldTurn(queue);
                 }
-                case Proposer.Outcome.TakesLong(TransactionBudget.Limit needed) -> {
+                case Proposer.Outcome.TakesLong(Limit needed) -> {
                     waiting.putOff(queue, needed);
                     return true;
                 }
-                case Proposer.Outcome.Evaluated(Commit commit, TransactionBudget.Limit needed) -> {
+                case Proposer.Outcome.Evaluated(Commit commit, Limit needed) -> {
                     waiting.note(queue, needed);
                     answer = new Answer(() -> transact.done().complete(commit), transact, commit);
                 }

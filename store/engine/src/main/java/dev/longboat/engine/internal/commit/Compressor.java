@@ -103,12 +103,11 @@ public final class Compressor {
         }
         byte[] target = new byte[length - Math.ceilDiv(length, 8)];
         int bytes = compress(compression.get(), source, offset, length, target);
-        return bytes < 1 || bytes > target.length || !copies.tryKeep(bytes)
-                ? new Content(piece, 0, length)
-                : new Content(
-                        ByteBuffer.wrap(Arrays.copyOf(target, bytes)),
-                        compression.get().id(),
-                        length);
+        if (bytes < 1 || bytes > target.length || !copies.tryKeep(bytes)) {
+            return new Content(piece, 0, length);
+        }
+        ByteBuffer stored = ByteBuffer.wrap(Arrays.copyOf(target, bytes));
+        return new Content(stored, compression.get().id(), length);
     }
 
     private static int compress(ValueCompression compression, byte[] source, int offset, int length, byte[] target) {

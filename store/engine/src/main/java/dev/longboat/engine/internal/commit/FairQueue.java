@@ -53,7 +53,6 @@ public final class FairQueue {
         }
     }
 
-    /// What a transaction may cost in this queue.
     TransactionBudget.Limit limit() {
         return limit;
     }

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Takes in callers' writes. A write whose caller does not wait for the answer needs [WriteBudget],
 /// and is refused when there is none. A write whose caller waits needs none. Once a write has been
@@ -166,47 +167,35 @@ public record Intake(
 
     /// Makes a revision the oldest readable one, and waits until that is durable.
     public void trimTo(long revision) {
-        writer.checkMayWait();
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        writer.propose(new Proposal.Trim(revision, threads.get(), 0, done));
-        writer.await(done);
+        carryOut(done -> new Proposal.Trim(revision, threads.get(), 0, done));
     }
 
     /// Makes a revision the oldest readable one, without waiting for it.
     public CompletableFuture<Void> trimToAsync(long revision, Caller caller) {
         long bytes = roomFor(caller, TRIM_BYTES);
-        if (!writeBudget.tryTake(bytes)) {
-            return CompletableFuture.failedFuture(writeBudget.refusal());
-        }
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        writer.propose(new Proposal.Trim(revision, caller, bytes, done));
-        return given(done);
+        return given(tryPropose(bytes, done -> new Proposal.Trim(revision, caller, bytes, done)));
     }
 
     /// Moves the revision ahead, and waits until that is durable.
     public void advanceTo(long revision) {
-        writer.checkMayWait();
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        writer.propose(new Proposal.Advance(revision, threads.get(), 0, done));
-        writer.await(done);
+        carryOut(done -> new Proposal.Advance(revision, threads.get(), 0, done));
     }
 
     /// Changes the trim state, without waiting for it.
     public CompletableFuture<Void> changeAsync(TrimChange change, Caller caller) {
         long bytes = roomFor(caller, TRIM_BYTES);
-        if (!writeBudget.tryTake(bytes)) {
-            return CompletableFuture.failedFuture(writeBudget.refusal());
-        }
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        writer.propose(new Proposal.ChangeTrim(change, caller, bytes, done));
-        return given(done);
+        return given(tryPropose(bytes, done -> new Proposal.ChangeTrim(change, caller, bytes, done)));
     }
 
     /// Changes the trim state, and waits until that is durable.
     public void change(TrimChange change) {
+        carryOut(done -> new Proposal.ChangeTrim(change, threads.get(), 0, done));
+    }
+
+    private void carryOut(Function<CompletableFuture<Void>, Proposal> proposal) {
         writer.checkMayWait();
         CompletableFuture<Void> done = new CompletableFuture<>();
-        writer.propose(new Proposal.ChangeTrim(change, threads.get(), 0, done));
+        writer.propose(proposal.apply(done));
         writer.await(done);
     }
 
@@ -217,11 +206,17 @@ public record Intake(
     public CompletableFuture<Pointer> append(
             long upload, int number, ByteBuffer content, boolean waits, JobStep step, Caller caller) {
         long bytes = waits ? 0 : roomFor(caller, content.remaining());
+        return tryPropose(
+                bytes, done -> new Proposal.Extent(upload, number, content, false, step, caller, bytes, done));
+    }
+
+    /// Makes a proposal that needs some [WriteBudget], and returns its future, or else the refusal.
+    private <T> CompletableFuture<T> tryPropose(long bytes, Function<CompletableFuture<T>, Proposal> proposal) {
         if (!writeBudget.tryTake(bytes)) {
             return CompletableFuture.failedFuture(writeBudget.refusal());
         }
-        CompletableFuture<Pointer> done = new CompletableFuture<>();
-        writer.propose(new Proposal.Extent(upload, number, content, false, step, caller, bytes, done));
+        CompletableFuture<T> done = new CompletableFuture<>();
+        writer.propose(proposal.apply(done));
         return done;
     }
 }

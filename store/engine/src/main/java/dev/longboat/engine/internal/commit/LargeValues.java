@@ -1,7 +1,6 @@
 package dev.longboat.engine.internal.commit;
 
 import dev.longboat.api.NewValue;
-import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
 import dev.longboat.engine.internal.base.Threads;
 import dev.longboat.engine.internal.shared.Caller;
@@ -14,7 +13,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -40,11 +38,7 @@ public record LargeValues(
     public record Target(
             Function<ByteBuffer, CompletableFuture<Void>> append,
             Supplier<CompletableFuture<NewValue>> finish,
-            Runnable release) {
-        void close() {
-            release.run();
-        }
-    }
+            Runnable release) {}
 
     /// A transaction that fits into one entry.
     ///
@@ -52,7 +46,7 @@ public record LargeValues(
     public record Fitting(Transaction transaction, List<Target> uploads) implements AutoCloseable {
         @Override
         public void close() {
-            uploads.forEach(Target::close);
+            uploads.forEach(upload -> upload.release().run());
         }
     }
 
@@ -70,32 +64,34 @@ public record LargeValues(
     ///
     /// @throws dev.longboat.api.StoreException when an upload is refused
     Fitting upload(Transaction transaction, Caller caller, Copies copies) {
-        int longest = longestKept(transaction);
+        List<NewValue> brought = NewValues.of(transaction);
+        int longest = longestKept(brought);
         JobStep step = JobStep.expectedOf(transaction);
         List<Target> open = new ArrayList<>();
         boolean whole = false;
         try {
             UnderWay underWay = new UnderWay();
             List<CompletableFuture<NewValue>> values = new ArrayList<>();
-            collect(
-                    transaction,
-                    longest,
-                    value -> values.add(upload(value, uploads.apply(caller, step), open, underWay)));
+            for (NewValue each : brought) {
+                if (each instanceof NewValue.Bytes value && value.bytes().length > longest) {
+                    open.add(uploads.apply(caller, step));
+                    values.add(upload(value, open.getLast(), underWay));
+                }
+            }
             Transaction kept = compressor.compress(transaction, longest, copies);
             Iterator<NewValue> uploaded = values.stream().map(Threads::join).iterator();
-            Fitting fitting = new Fitting(replace(kept, longest, uploaded), open);
+            Fitting fitting = new Fitting(
+                    NewValues.replace(kept, value -> value.bytes().length > longest ? uploaded.next() : value), open);
             whole = true;
             return fitting;
         } finally {
             if (!whole) {
-                open.forEach(Target::close);
+                open.forEach(upload -> upload.release().run());
             }
         }
     }
 
-    private static CompletableFuture<NewValue> upload(
-            NewValue.Bytes value, Target upload, List<Target> open, UnderWay underWay) {
-        open.add(upload);
+    private static CompletableFuture<NewValue> upload(NewValue.Bytes value, Target upload, UnderWay underWay) {
         ByteBuffer rest = ByteBuffer.wrap(value.bytes());
         while (rest.hasRemaining()) {
             ByteBuffer piece = rest.slice(rest.position(), Math.min(rest.remaining(), UnderWay.PIECE_BYTES_MAX));
@@ -126,58 +122,18 @@ public record LargeValues(
         }
     }
 
-    private int longestKept(Transaction transaction) {
+    private int longestKept(List<NewValue> values) {
         int longest = valueBytesMax;
-        while (longest > 1024 && bytesUpTo(transaction, longest) > entryBytesMax) {
+        while (longest > 1024 && bytesUpTo(values, longest) > entryBytesMax) {
             longest /= 2;
         }
         return longest;
     }
 
-    private static long bytesUpTo(Transaction transaction, int longest) {
-        long bytes = 0;
-        for (List<Operation> side : List.of(transaction.then(), transaction.otherwise())) {
-            for (Operation operation : side) {
-                bytes += switch (operation) {
-                    case Operation.Write put -> {
-                        int held = put.value().heapBytes();
-                        yield held <= longest ? held : 0;
-                    }
-                    case Operation.Nested nested -> bytesUpTo(nested.transaction(), longest);
-                    case Operation.Delete _,
-                            Operation.Increment _,
-                            Operation.Purge _,
-                            Operation.Erase _,
-                            Operation.Trim _,
-                            Operation.TrimBefore _,
-                            Operation.Grant _,
-                            Operation.Revoke _,
-                            Operation.Get _,
-                            Operation.Range _,
-                            Operation.Count _ -> 0;
-                };
-            }
-        }
-        return bytes;
-    }
-
-    private static void collect(Transaction transaction, int longest, Consumer<NewValue.Bytes> found) {
-        for (List<Operation> side : List.of(transaction.then(), transaction.otherwise())) {
-            for (Operation operation : side) {
-                if (operation instanceof Operation.Write put
-                        && put.value() instanceof NewValue.Bytes value
-                        && value.bytes().length > longest) {
-                    found.accept(value);
-                } else if (operation instanceof Operation.Nested nested) {
-                    collect(nested.transaction(), longest, found);
-                }
-            }
-        }
-    }
-
-    /// @param uploaded the replacements of the long values, in the order in which [#collect] finds
-    ///     them
-    private static Transaction replace(Transaction transaction, int longest, Iterator<NewValue> uploaded) {
-        return NewValues.replace(transaction, value -> value.bytes().length > longest ? uploaded.next() : value);
+    private static long bytesUpTo(List<NewValue> values, int longest) {
+        return values.stream()
+                .mapToLong(NewValue::heapBytes)
+                .filter(bytes -> bytes <= longest)
+                .sum();
     }
 }

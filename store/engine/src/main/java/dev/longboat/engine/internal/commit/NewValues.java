@@ -7,12 +7,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
-/// The values that a transaction brings as bytes, at any depth. Immutable; holds no state.
+/// The values that a transaction brings, at any depth. Immutable; holds no state.
 final class NewValues {
     private NewValues() {}
 
-    /// Returns the transaction with each of them replaced, in the order of its operations: first
-    /// `then`, and then `otherwise`.
+    /// Returns them all, in the order of its operations: first `then`, and then `otherwise`.
+    static List<NewValue> of(Transaction transaction) {
+        List<NewValue> values = new ArrayList<>();
+        for (List<Operation> side : List.of(transaction.then(), transaction.otherwise())) {
+            for (Operation operation : side) {
+                if (operation instanceof Operation.Write put) {
+                    values.add(put.value());
+                } else if (operation instanceof Operation.Nested(Transaction nested)) {
+                    values.addAll(of(nested));
+                }
+            }
+        }
+        return values;
+    }
+
+    /// Returns the transaction with those replaced that are plain bytes, in the same order.
     static Transaction replace(Transaction transaction, Function<NewValue.Bytes, NewValue> change) {
         return transaction.doing(replace(transaction.then(), change), replace(transaction.otherwise(), change));
     }

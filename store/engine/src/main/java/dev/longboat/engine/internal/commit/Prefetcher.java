@@ -74,8 +74,7 @@ public final class Prefetcher {
 
     private List<byte[]> missing(Transaction transaction) throws IOException {
         List<byte[]> missing = new ArrayList<>();
-        TableSet set = state.hold();
-        try {
+        try (TableSet set = state.hold()) {
             if (set.runs().isEmpty()) {
                 return missing;
             }
@@ -87,20 +86,13 @@ public final class Prefetcher {
                 }
             }
             return missing;
-        } finally {
-            state.release(set);
         }
     }
 
     private void read(Queue<byte[]> storedKeys) {
-        try {
-            TableSet set = state.hold();
-            try {
-                for (byte[] storedKey : storedKeys) {
-                    set.find(storedKey, Long.MAX_VALUE);
-                }
-            } finally {
-                state.release(set);
+        try (TableSet set = state.hold()) {
+            for (byte[] storedKey : storedKeys) {
+                set.find(storedKey, Long.MAX_VALUE);
             }
         } catch (IOException | StoreException _) {
             // The proposer will meet the same error, and tell the caller.

@@ -32,10 +32,8 @@ import java.util.function.Function;
 /// Something that is to be written to the journal, with the future of the caller that waits for it.
 /// Immutable but for its future.
 public sealed interface Proposal {
-    /// The future that the caller waits for.
     CompletableFuture<?> done();
 
-    /// Completes the future with a failure.
     default void fail(StoreException e) {
         done().completeExceptionally(e);
     }

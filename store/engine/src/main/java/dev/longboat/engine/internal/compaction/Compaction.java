@@ -35,6 +35,6 @@ public record Compaction(
     }
 
     public long fileBytes() {
-        return inputs.stream().mapToLong(table -> table.entry().fileBytes()).sum();
+        return LiveTable.bytesOf(inputs);
     }
 }

@@ -82,21 +82,18 @@ final class CompactionJob {
         this.run = compaction.run();
     }
 
-    /// Moves the cursor over the inputs.
-    private interface Step {
-        void run() throws IOException;
-    }
-
     /// Runs the merge.
     ///
     /// @return the new tables, whose files and names are durable
     /// @throws UnreadableException when an input is damaged, or holds rows that make no sense
     List<ManifestState.TableEntry> run() throws IOException {
+        HistoryFilter.Sink sink = this::write;
+        HistoryFilter.Sink moving = (key, change, shadows) -> relocation.row(key, change, shadows, sink);
         try (RowCursor rows = rows()) {
-            HistoryFilter filter = new HistoryFilter(reach, compaction.bottom(), isSite, above, this::move);
-            HistoryFilter.Sink sink = this::write;
-            Step next = rows::next;
-            for (read(rows::seekFirst); rows.valid(); read(next)) {
+            HistoryFilter filter = new HistoryFilter(reach, compaction.bottom(), isSite, above, moving);
+            UnreadableException.Action next = rows::next;
+            UnreadableException.runUnlessDamaged(rows::seekFirst);
+            for (; rows.valid(); UnreadableException.runUnlessDamaged(next)) {
                 Change change = VersionReader.changeAt(rows);
                 if (StoredKeys.isOwn(rows.key())) {
                     own.row(rows.key(), change, sink);
@@ -120,23 +117,12 @@ final class CompactionJob {
         }
     }
 
-    private static void read(Step step) throws IOException {
-        UnreadableException.unlessDamaged(() -> {
-            step.run();
-            return true;
-        });
-    }
-
     private RowCursor rows() throws IOException {
         List<RowCursor> inputs = new ArrayList<>();
         for (LiveTable table : compaction.inputs()) {
             inputs.add(table.table().scan());
         }
         return new MergingCursor(inputs);
-    }
-
-    private void move(byte[] key, Change change, boolean shadows) throws IOException {
-        relocation.row(key, change, shadows, this::write);
     }
 
     /// Writes a row. A new table is begun when this one is full, and at each border. That is always

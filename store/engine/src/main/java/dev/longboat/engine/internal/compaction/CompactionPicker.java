@@ -1,11 +1,11 @@
 package dev.longboat.engine.internal.compaction;
 
+import dev.longboat.engine.internal.compaction.Compaction.Reason;
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.SortedRun;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.Reach;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +94,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
             Reach reach,
             Predicate<LiveTable> outdated,
             Predicate<Compaction> fits) {
-        Compaction.Reason reason = Compaction.Reason.LESS_GARBAGE;
+        Reason reason = Reason.LESS_GARBAGE;
         return first(
                 unreadable,
                 fits,
@@ -109,31 +109,24 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
     /// there, it writes one anew.
     Optional<Compaction> pickToSettle(
             List<SortedRun> runs, UnreadableTables unreadable, List<LiveTable> tables, Predicate<Compaction> fits) {
-        Compaction.Reason reason = Compaction.Reason.LESS_GARBAGE;
+        Reason reason = Reason.LESS_GARBAGE;
         Set<LiveTable> wanted = Set.copyOf(tables);
-        long newest = tables.stream()
-                .mapToLong(table -> table.entry().revisionMax())
-                .max()
-                .orElse(0);
+        long newest = LiveTable.revisionMax(tables, _ -> true);
+        Predicate<Compaction> isOld = merge -> merge.inputs().getFirst().entry().revisionMin() <= newest;
+        Stream<Compaction> each = sinkEach(runs, unreadable, reason)
+                .filter(isOld)
+                .flatMap(merge -> fits.test(merge) ? Stream.of(merge) : orHalved(merge));
         return first(
                 unreadable,
                 fits,
                 () -> sinking(runs, unreadable).anyMatch(wanted::contains)
-                        ? Stream.concat(
-                                sinkAll(runs, reason),
-                                sinkEach(runs, unreadable, reason)
-                                        .filter(merge -> merge.inputs()
-                                                        .getFirst()
-                                                        .entry()
-                                                        .revisionMin()
-                                                <= newest)
-                                        .flatMap(merge -> fits.test(merge) ? Stream.of(merge) : orHalved(merge)))
+                        ? Stream.concat(sinkAll(runs, reason), each)
                         : Stream.empty(),
                 () -> rewrites(
                         runs,
                         reason,
                         table -> wanted.contains(table)
-                                && table.entry().run() == runs.getLast().id()));
+                                && table.run() == runs.getLast().id()));
     }
 
     /// Returns a merge that moves values out of the victims, if there is one.
@@ -195,17 +188,16 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
                 .flatMap(from -> neighbours(runs, from, endOfLikes(runs, from)));
         Stream<Compaction> newest = runs.size() > RUNS_MAX
                 ? IntStream.rangeClosed(0, runs.size() - fanIn)
-                        .mapToObj(from -> merge(runs, from, from + fanIn, Compaction.Reason.FEWER_RUNS))
+                        .mapToObj(from -> merge(runs, from, from + fanIn, Reason.FEWER_RUNS))
                 : Stream.empty();
-        long bytesAbove = sinking(runs, unreadable)
-                .mapToLong(table -> table.entry().fileBytes())
-                .sum();
-        Stream<Compaction> down = bytesAbove >= bottomBytes(runs) && runs.size() >= Math.max(2, fanIn)
-                ? sink(runs, unreadable, Compaction.Reason.FEWER_RUNS)
+        long bytesAbove = LiveTable.bytesOf(sinking(runs, unreadable).toList());
+        Stream<Compaction> down = runs.size() >= Math.max(2, fanIn)
+                        && bytesAbove >= runs.getLast().fileBytes()
+                ? sink(runs, unreadable, Reason.FEWER_RUNS)
                 : Stream.empty();
         int movable = TrivialMoves.movableRuns(runs, tableBytesMax);
         Stream<Compaction> moves = movable >= (isInBurst ? 2 : Math.max(2, fanIn))
-                ? Stream.of(merge(runs, 0, movable, Compaction.Reason.FEWER_RUNS))
+                ? Stream.of(merge(runs, 0, movable, Reason.FEWER_RUNS))
                 : Stream.empty();
         return Stream.of(moves, likes, newest, down).flatMap(each -> each);
     }
@@ -214,7 +206,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
     /// merge with the most runs comes first.
     private Stream<Compaction> neighbours(List<SortedRun> runs, int from, int end) {
         return IntStream.iterate(end, to -> to - from >= fanIn, to -> to - 1)
-                .mapToObj(to -> merge(runs, from, to, Compaction.Reason.FEWER_RUNS));
+                .mapToObj(to -> merge(runs, from, to, Reason.FEWER_RUNS));
     }
 
     private int endOfLikes(List<SortedRun> runs, int from) {
@@ -238,7 +230,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
                         forgettable(table, reach) + table.entry().history().removals())
                 .sum();
         return isWorthwhile(garbage, runs.getLast().rows(), GARBAGE_SHARE)
-                ? sink(runs, unreadable, Compaction.Reason.LESS_GARBAGE)
+                ? sink(runs, unreadable, Reason.LESS_GARBAGE)
                 : Stream.empty();
     }
 
@@ -249,8 +241,8 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
             return Stream.empty();
         }
         return Stream.concat(
-                sinkAll(runs, Compaction.Reason.LESS_GARBAGE),
-                sinkEach(runs, unreadable, Compaction.Reason.LESS_GARBAGE)
+                sinkAll(runs, Reason.LESS_GARBAGE),
+                sinkEach(runs, unreadable, Reason.LESS_GARBAGE)
                         .sorted(Comparator.comparingLong(Compaction::fileBytes))
                         .flatMap(this::orHalved));
     }
@@ -269,23 +261,20 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
             return Stream.of(sink);
         }
         Optional<LiveTable> middle = Optional.of(below.get(below.size() / 2));
-        Compaction cut =
-                new Compaction(List.of(table), OptionalLong.of(table.entry().run()), false, sink.reason(), middle);
+        Compaction cut = new Compaction(List.of(table), OptionalLong.of(table.run()), false, sink.reason(), middle);
         return isLarge(sink.fileBytes()) ? Stream.of(cut, sink) : Stream.of(sink, cut);
     }
 
     /// Returns merges of single tables that may hold much garbage, because the horizon has passed
     /// many of their rows since they were written.
     private static Stream<Compaction> garbageWithin(List<SortedRun> runs, Reach reach, int share) {
-        return rewrites(
-                runs,
-                Compaction.Reason.LESS_GARBAGE,
-                table -> isWorthwhile(
-                        GarbageRows.within(table, reach), table.entry().rows(), share));
+        Predicate<LiveTable> wanted = table ->
+                isWorthwhile(GarbageRows.within(table, reach), table.entry().rows(), share);
+        return rewrites(runs, Reason.LESS_GARBAGE, wanted);
     }
 
     /// Returns merges of one table each, with those of the newest runs first.
-    static Stream<Compaction> rewrites(List<SortedRun> runs, Compaction.Reason reason, Predicate<LiveTable> wanted) {
+    static Stream<Compaction> rewrites(List<SortedRun> runs, Reason reason, Predicate<LiveTable> wanted) {
         return IntStream.range(0, runs.size())
                 .boxed()
                 .flatMap(at ->
@@ -303,22 +292,17 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
         return runs.isEmpty()
                 ? Stream.empty()
                 : runs.get(bottom).tables().stream()
-                        .filter(table -> {
-                            ManifestState.History history = table.entry().history();
-                            boolean garbage =
-                                    history.removals() > 0 || (reach.limitsVersions() && history.shadowing() > 0);
-                            return garbage && !settled.test(table);
-                        })
-                        .map(table -> rewrite(runs, bottom, table, Compaction.Reason.LESS_GARBAGE));
+                        .filter(table -> table.hasRemovals()
+                                || (reach.limitsVersions()
+                                        && table.entry().history().shadowing() > 0))
+                        .filter(settled.negate())
+                        .map(table -> rewrite(runs, bottom, table, Reason.LESS_GARBAGE));
     }
 
     private static Stream<Compaction> values(List<SortedRun> runs, Set<Integer> victims) {
         return victims.isEmpty()
                 ? Stream.empty()
-                : rewrites(
-                        runs,
-                        Compaction.Reason.VALUES_MOVE,
-                        table -> !Collections.disjoint(table.bytesPerSegment().keySet(), victims));
+                : rewrites(runs, Reason.VALUES_MOVE, table -> table.refersToAny(victims));
     }
 
     /// Returns how many older rows may be forgotten because of the rows in a table above the
@@ -336,22 +320,21 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
 
     /// Returns merges into the bottom. If the bottom is small, the best one is that of all runs.
     /// Otherwise, or if that cannot be done, one table sinks at a time.
-    private Stream<Compaction> sink(List<SortedRun> runs, UnreadableTables unreadable, Compaction.Reason reason) {
+    private Stream<Compaction> sink(List<SortedRun> runs, UnreadableTables unreadable, Reason reason) {
         return Stream.concat(sinkAll(runs, reason), sinkEach(runs, unreadable, reason));
     }
 
     /// Returns the merge of all runs, unless the bottom is large.
-    private Stream<Compaction> sinkAll(List<SortedRun> runs, Compaction.Reason reason) {
+    private Stream<Compaction> sinkAll(List<SortedRun> runs, Reason reason) {
         return isLargeBottom(runs, runs.size() - 1) ? Stream.empty() : Stream.of(merge(runs, 0, runs.size(), reason));
     }
 
     /// Returns merges that bring one table each into the bottom. Those of older runs come first.
-    private static Stream<Compaction> sinkEach(
-            List<SortedRun> runs, UnreadableTables unreadable, Compaction.Reason reason) {
+    private static Stream<Compaction> sinkEach(List<SortedRun> runs, UnreadableTables unreadable, Reason reason) {
         return IntStream.iterate(runs.size() - 2, at -> at >= 0, at -> at - 1)
                 .boxed()
                 .flatMap(at -> runs.get(at).tables().stream()
-                        .sorted(Comparator.comparingLong(table -> table.entry().id()))
+                        .sorted(Comparator.comparingLong(LiveTable::id))
                         .flatMap(table -> sink(runs, at, table, unreadable, reason).stream()));
     }
 
@@ -359,7 +342,7 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
     /// in the way of some of its keys, the table is first written anew in pieces. Empty when it
     /// must stay, or when others must sink before it.
     private static Optional<Compaction> sink(
-            List<SortedRun> runs, int at, LiveTable table, UnreadableTables unreadable, Compaction.Reason reason) {
+            List<SortedRun> runs, int at, LiveTable table, UnreadableTables unreadable, Reason reason) {
         if (unreadable.areBelow(at, table)) {
             return unreadable.divide(table) ? Optional.of(rewrite(runs, at, table, reason)) : Optional.empty();
         }
@@ -383,20 +366,16 @@ public record CompactionPicker(int fanIn, long tableBytesMax, boolean isInBurst)
         return fileBytes > WHOLE_TABLES_MAX * tableBytesMax;
     }
 
-    private static Compaction merge(List<SortedRun> runs, int from, int to, Compaction.Reason reason) {
+    private static Compaction merge(List<SortedRun> runs, int from, int to, Reason reason) {
         List<LiveTable> inputs = runs.subList(from, to).stream()
                 .flatMap(run -> run.tables().stream())
                 .toList();
         return new Compaction(inputs, OptionalLong.empty(), to == runs.size(), reason);
     }
 
-    private static Compaction rewrite(List<SortedRun> runs, int at, LiveTable table, Compaction.Reason reason) {
+    private static Compaction rewrite(List<SortedRun> runs, int at, LiveTable table, Reason reason) {
         boolean bottom = runs.subList(at + 1, runs.size()).stream()
                 .allMatch(run -> run.overlapping(table).isEmpty());
         return new Compaction(List.of(table), OptionalLong.of(runs.get(at).id()), bottom, reason);
-    }
-
-    private static long bottomBytes(List<SortedRun> runs) {
-        return runs.isEmpty() ? 0 : runs.getLast().fileBytes();
     }
 }

@@ -2,8 +2,9 @@ package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.journal.JournalFiles;
-import dev.longboat.manifest.ManifestState;
+import dev.longboat.manifest.ManifestState.TableEntry;
 import dev.longboat.table.Table;
+import java.io.Closeable;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,15 +21,9 @@ public final class CompactionTally {
     /// The names of the files that a merge reads now.
     private volatile Set<String> merging = Set.of();
 
-    /// A merge that is under way until it is closed.
-    interface Merging extends AutoCloseable {
-        @Override
-        void close();
-    }
-
     /// Notes that a merge begins, which reads its inputs, and the values that it moves out of
-    /// victims.
-    Merging begin(Compaction compaction, Set<Integer> victims) {
+    /// victims. It is under way until the result is closed.
+    Closeable begin(Compaction compaction, Set<Integer> victims) {
         Set<String> files = new HashSet<>();
         for (LiveTable table : compaction.inputs()) {
             files.add(Table.nameOf(table.entry().id()));
@@ -46,15 +41,15 @@ public final class CompactionTally {
         return merging.contains(file);
     }
 
-    void compacted(Compaction compaction, List<ManifestState.TableEntry> written) {
+    void compacted(Compaction compaction, List<TableEntry> written) {
         compactions.increment();
         bytesRead.add(compaction.fileBytes());
-        bytesWritten.add(
-                written.stream().mapToLong(ManifestState.TableEntry::fileBytes).sum());
-        rowsForgotten.add(compaction.inputs().stream()
-                        .mapToLong(table -> table.entry().rows())
-                        .sum()
-                - written.stream().mapToLong(ManifestState.TableEntry::rows).sum());
+        bytesWritten.add(written.stream().mapToLong(TableEntry::fileBytes).sum());
+        long rowsRead = compaction.inputs().stream()
+                .mapToLong(table -> table.entry().rows())
+                .sum();
+        rowsForgotten.add(
+                rowsRead - written.stream().mapToLong(TableEntry::rows).sum());
     }
 
     public long compactions() {

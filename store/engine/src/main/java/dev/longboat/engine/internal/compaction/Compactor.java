@@ -1,7 +1,6 @@
 package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.disk.DiskFullException;
-import dev.longboat.disk.ExhaustedException;
 import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.base.Pace;
 import dev.longboat.engine.internal.base.UnreadableException;
@@ -22,8 +21,8 @@ import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.rows.PrefixTrim;
 import dev.longboat.rows.Reach;
+import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
@@ -130,8 +129,7 @@ public final class Compactor implements WorkerDriver.Work {
     }
 
     private boolean attempt(Pace pace) throws IOException {
-        TableSet set = state.hold();
-        try {
+        try (TableSet set = state.hold()) {
             ageing.step(set);
             bursts.observe(state.totals());
             passed.noteReplacements(values.replacements().count() + damaged.replacementCount());
@@ -165,7 +163,6 @@ public final class Compactor implements WorkerDriver.Work {
             }
             return hasWorked;
         } finally {
-            set.release();
             files.deleteReleased();
         }
     }
@@ -215,17 +212,15 @@ public final class Compactor implements WorkerDriver.Work {
             @Override
             public boolean move(Set<Integer> victims, Predicate<LiveTable> wanted) throws IOException {
                 UnreadableTables unreadable = passed.among(set.runs());
-                Optional<Compaction> picked = CompactionPicker.pickToMove(
-                        set.runs(),
-                        unreadable,
-                        victims,
-                        fitting(victims).and(merge -> merge.inputs().stream().allMatch(wanted)));
+                Predicate<Compaction> fits =
+                        fitting(victims).and(merge -> merge.inputs().stream().allMatch(wanted));
+                Optional<Compaction> picked = CompactionPicker.pickToMove(set.runs(), unreadable, victims, fits);
                 return attempt(picked, unreadable, reach, victims, pace);
             }
 
             @Override
             public boolean isSettled(LiveTable table) {
-                return settled.contains(table.entry().id());
+                return settled.contains(table.id());
             }
         };
     }
@@ -234,9 +229,8 @@ public final class Compactor implements WorkerDriver.Work {
     ///
     /// @return whether there was something to do
     private boolean carryOutRemovals(TableSet set, Reach reach, Pace pace) throws IOException {
-        boolean tablesHaveRemovals = set.tables().stream()
-                .map(LiveTable::entry)
-                .anyMatch(table -> table.history().removals() > 0 && !settled.contains(table.id()));
+        boolean tablesHaveRemovals =
+                set.tables().stream().anyMatch(table -> table.hasRemovals() && !settled.contains(table.id()));
         return (tablesHaveRemovals && compact(set, reach, Set.of(), true, pace))
                 || (state.active().hasRemovals() && earlySeal.stepNowAndThen(set));
     }
@@ -254,12 +248,9 @@ public final class Compactor implements WorkerDriver.Work {
             return true;
         }
         UnreadableTables unreadable = passed.among(set.runs());
-        Optional<Compaction> picked = picker.pickEagerly(
-                set.runs(),
-                unreadable,
-                eager.goal(reach),
-                table -> eager.predatesDropping(table, reach),
-                fitting(Set.of()));
+        Predicate<LiveTable> outdated = table -> eager.predatesDropping(table, reach);
+        Optional<Compaction> picked =
+                picker.pickEagerly(set.runs(), unreadable, eager.goal(reach), outdated, fitting(Set.of()));
         if (picked.isEmpty()) {
             eager.end();
         }
@@ -280,13 +271,7 @@ public final class Compactor implements WorkerDriver.Work {
         UnreadableTables unreadable = passed.among(set.runs());
         Predicate<Compaction> fits = fitting(victims);
         Optional<Compaction> picked = forRoom
-                ? picker.pickForRoom(
-                        set.runs(),
-                        unreadable,
-                        reach,
-                        victims,
-                        table -> settled.contains(table.entry().id()),
-                        fits)
+                ? picker.pickForRoom(set.runs(), unreadable, reach, victims, it -> settled.contains(it.id()), fits)
                 : picker.inBurst(bursts.isOn()).pick(set.runs(), unreadable, reach, victims, fits);
         return attempt(picked, unreadable, reach, victims, pace);
     }
@@ -338,14 +323,11 @@ public final class Compactor implements WorkerDriver.Work {
     private void carryOut(
             Compaction compaction, UnreadableTables unreadable, Reach reach, Set<Integer> victims, Pace pace)
             throws IOException {
-        TableSet whole = state.hold();
-        try {
+        try (TableSet whole = state.hold()) {
             merge(compaction, unreadable, reach, whole, victims, pace);
         } catch (IOException | RuntimeException e) {
             earlySeal.mergeFailed();
             throw e;
-        } finally {
-            whole.release();
         }
     }
 
@@ -366,29 +348,17 @@ public final class Compactor implements WorkerDriver.Work {
         // edit.
         try (SegmentPins.Range _ = collector.pinMoves();
                 SpaceGuard.Promise room = space.promise(collector.bytesToWrite(compaction, victims));
-                CompactionTally.Merging _ = tally.begin(compaction, victims)) {
+                Closeable _ = tally.begin(compaction, victims)) {
             Relocation relocation = new Relocation(victims, values, damaged, writer, room, pace, nextMove++, options);
             // A delete in the held tables must be judged by a retention that is no older than it.
-            Reach reachOfRemovals = state.reach();
-            CompactionJob job = new CompactionJob(
-                    compaction,
-                    files,
-                    reach,
-                    SiteKeys.mayBeSite(whole),
-                    new RemovalsAbove(whole, reachOfRemovals, compaction.reason()),
-                    new OwnRows(
-                            reach,
-                            compaction.bottom(),
-                            new OwnRows.Holding(whole, reach),
-                            state.leases()::mayExist,
-                            state),
-                    relocation,
-                    borders,
-                    options.tableBytesMax(),
-                    room,
-                    pace);
-            List<ManifestState.TableEntry> entries = job.run();
-            List<LiveTable> written = open(entries);
+            RemovalsAbove above = new RemovalsAbove(whole, state.reach(), compaction.reason());
+            boolean isSite = SiteKeys.mayBeSite(whole);
+            OwnRows own = new OwnRows(reach, compaction.bottom(), whole, state);
+            long bytesMax = options.tableBytesMax();
+            List<ManifestState.TableEntry> entries = new CompactionJob(
+                            compaction, files, reach, isSite, above, own, relocation, borders, bytesMax, room, pace)
+                    .run();
+            List<LiveTable> written = files.openWritten(entries);
             written.forEach(table -> table.noteWrittenWith(reach));
             preload.loadNew(written);
             install(compaction, written, moves.moved());
@@ -400,54 +370,28 @@ public final class Compactor implements WorkerDriver.Work {
     }
 
     private void settle(Compaction compaction, List<ManifestState.TableEntry> written) {
-        compaction.inputs().forEach(table -> settled.remove(table.entry().id()));
+        compaction.inputs().forEach(table -> settled.remove(table.id()));
         if (compaction.bottom()) {
             written.forEach(entry -> settled.add(entry.id()));
-        }
-    }
-
-    /// Opens the new tables. If one of them cannot be read, all are deleted, because no manifest
-    /// has named them yet.
-    private List<LiveTable> open(List<ManifestState.TableEntry> entries) throws IOException {
-        List<LiveTable> written = new ArrayList<>();
-        try {
-            for (ManifestState.TableEntry entry : entries) {
-                written.add(UnreadableException.unlessDamaged(() -> files.open(entry)));
-            }
-            return written;
-        } catch (IOException e) {
-            for (LiveTable table : written) {
-                table.letGo();
-            }
-            for (ManifestState.TableEntry entry : entries) {
-                files.discard(entry.id());
-            }
-            throw e;
         }
     }
 
     /// @param moved the tables that join the run of the written ones
     private void install(Compaction compaction, List<LiveTable> written, List<LiveTable> moved) throws IOException {
         List<Long> ids = Stream.concat(compaction.inputs().stream(), moved.stream())
-                .map(each -> each.entry().id())
+                .map(LiveTable::id)
                 .toList();
         List<LiveTable> joined = Stream.concat(written.stream(), moved.stream())
                 .sorted(LiveTable.BY_KEY)
                 .toList();
         OptionalLong run = compaction.run();
+        List<ManifestState.TableEntry> entries = joined.stream()
+                .map(each -> each.entry().in(run.orElse(each.run())))
+                .toList();
         try {
-            manifest.append(new ManifestEdit.Merged(
-                    ids,
-                    joined.stream()
-                            .map(each -> each.entry().in(run.orElse(each.entry().run())))
-                            .toList()));
-        } catch (ExhaustedException e) {
-            written.forEach(LiveTable::delete);
-            throw e;
+            manifest.append(new ManifestEdit.Merged(ids, entries));
         } catch (IOException | RuntimeException e) {
-            for (LiveTable table : written) {
-                table.letGo();
-            }
+            TableFiles.giveUp(written, e);
             throw e;
         }
         moved.forEach(table -> table.moveTo(run.orElseThrow()));

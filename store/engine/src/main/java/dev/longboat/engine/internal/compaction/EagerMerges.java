@@ -4,9 +4,11 @@ import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.LiveTable;
 import dev.longboat.engine.internal.lsm.TableSet;
+import dev.longboat.rows.PrefixTrim;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.TrimState;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /// Decides when rows below the horizon are merged away although they are too few for an ordinary
 /// merge. They cost little space, but the first scan of their keys steps over them.
@@ -124,16 +126,12 @@ public final class EagerMerges {
     /// tells how many of its rows are the last ones of such keys, so it is written once more.
     boolean predatesDropping(LiveTable table, Reach reach) {
         TrimState trimState = state.trimState();
-        return (table.entry().id() < firstDroppingTable
-                        && trimState.droppedBelow() > 0
-                        && table.entry().horizon() <= trimState.droppedBelow())
-                || (hasKeptDeleted
-                        && reach.prefixes().stream()
-                                .anyMatch(each -> table.entry().revisionMin() < each.droppedBelow()
-                                        && table.writtenWith()
-                                                        .of(each.prefix().stored())
-                                                        .droppedBelow()
-                                                == 0
-                                        && table.rowsIn(each.keys()) > 0));
+        boolean isOlder = table.id() < firstDroppingTable
+                && trimState.droppedBelow() > 0
+                && table.entry().horizon() <= trimState.droppedBelow();
+        Predicate<PrefixTrim> isKept = each -> table.entry().revisionMin() < each.droppedBelow()
+                && table.writtenWith().of(each.prefix().stored()).droppedBelow() == 0
+                && table.rowsIn(each.keys()) > 0;
+        return isOlder || (hasKeptDeleted && reach.prefixes().stream().anyMatch(isKept));
     }
 }

@@ -2,13 +2,13 @@ package dev.longboat.engine.internal.compaction;
 
 import dev.longboat.engine.internal.lsm.GoodCopies;
 import dev.longboat.engine.internal.lsm.LiveTable;
+import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.Replacements;
 import dev.longboat.engine.internal.lsm.TableSet;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -78,7 +78,7 @@ public final class Evacuation {
     /// Takes note of the tables of any merge.
     void merged(Set<Integer> victims, List<LiveTable> tables) {
         if (!round.segments().isEmpty() && victims.containsAll(round.segments())) {
-            tables.forEach(table -> written.add(table.entry().id()));
+            tables.forEach(table -> written.add(table.id()));
         }
     }
 
@@ -99,8 +99,10 @@ public final class Evacuation {
         isAtRest = false;
         int newest = Collections.max(next.segments());
         parts.pins().askEntriesToLeave(newest + 1);
+        Predicate<Memtable> refers =
+                rows -> !Collections.disjoint(rows.bytesPerSegment().keySet(), next.segments());
         if (newest >= parts.manifest().state().applied().position().segment()
-                || set.memtables().stream().anyMatch(rows -> refers(rows.bytesPerSegment(), next))) {
+                || set.memtables().stream().anyMatch(refers)) {
             return seal(set);
         }
         return !copies.arePending() && move(set, merges, next);
@@ -119,8 +121,7 @@ public final class Evacuation {
     }
 
     private boolean move(TableSet set, ReclaimPass.Merges merges, Round next) throws IOException {
-        Predicate<LiveTable> isLeft = table -> refers(table.bytesPerSegment(), round)
-                && !written.contains(table.entry().id());
+        Predicate<LiveTable> isLeft = table -> table.refersToAny(round.segments()) && !written.contains(table.id());
         if (merges.move(round.segments(), isLeft)) {
             return true;
         }
@@ -153,9 +154,5 @@ public final class Evacuation {
         parts.collector().findDroppedResults(false);
         isAtRest = isComplete && copies.lostCount() > 0;
         return false;
-    }
-
-    private static boolean refers(Map<Integer, Long> bytesPerSegment, Round to) {
-        return !Collections.disjoint(bytesPerSegment.keySet(), to.segments());
     }
 }

@@ -140,17 +140,14 @@ public final class FileWalk {
         TableSet set = read.set();
         List<RowCursor> inputs = new ArrayList<>();
         set.memtables().forEach(memtable -> inputs.add(memtable.cursor()));
-        set.runs()
-                .forEach(run ->
-                        inputs.add(new RunCursor(run, table -> table.table().scan())));
+        set.runs().forEach(run -> inputs.add(new RunCursor(run, it -> it.table().scan())));
         try (MergingCursor rows = new MergingCursor(inputs)) {
             rows.seek(new byte[] {StoredKeys.SYSTEM + 1}, Long.MAX_VALUE); // The store's own rows are overhead.
-            while (rows.valid()) {
+            for (; rows.valid(); rows.next()) {
                 Cancellation.check();
                 if (rows.revision() <= read.revision()) {
                     look(rows, inputs.get(rows.source()));
                 }
-                rows.next();
             }
         }
     }
@@ -163,7 +160,7 @@ public final class FileWalk {
         Change change = VersionReader.changeAt(row);
         Worth worth = worth(change);
         if (input instanceof RunCursor run) {
-            Use table = tables.computeIfAbsent(run.table().entry().id(), _ -> new Use());
+            Use table = tables.computeIfAbsent(run.table().id(), _ -> new Use());
             int shared = Arrays.mismatch(table.lastKey, key);
             int keyBytes = shared < 0 ? 0 : key.length - shared;
             table.lastKey = key;
@@ -194,12 +191,8 @@ public final class FileWalk {
             case Stored.Compressed compressed -> add(compressed.bytes(), worth);
             case Stored.Scattered scattered -> {
                 add(scattered.map(), worth);
-                try {
-                    UnreadableException.unlessDamaged(() -> values.pieces(scattered))
-                            .forEach(piece -> add(piece.pointer(), worth));
-                } catch (UnreadableException _) {
-                    // The map is damaged, and nothing else tells where the pieces are.
-                }
+                // If the map is damaged, nothing else tells where the pieces are.
+                UnreadableException.succeeds(() -> values.pieces(scattered).forEach(it -> add(it.pointer(), worth)));
             }
         }
     }
@@ -221,9 +214,9 @@ public final class FileWalk {
             found.add(use.of(name, bytes, segment.id() >= replayedFrom, compactions.isMerging(name)));
         }
         for (LiveTable table : read.set().tables()) {
-            String name = Table.nameOf(table.entry().id());
-            found.add(tables.getOrDefault(table.entry().id(), new Use())
-                    .of(name, table.entry().fileBytes(), true, compactions.isMerging(name)));
+            String name = Table.nameOf(table.id());
+            Use use = tables.getOrDefault(table.id(), new Use());
+            found.add(use.of(name, table.fileBytes(), true, compactions.isMerging(name)));
         }
         return found;
     }

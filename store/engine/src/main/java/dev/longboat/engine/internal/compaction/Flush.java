@@ -74,15 +74,12 @@ public final class Flush implements WorkerDriver.Work {
     }
 
     private boolean attempt() throws IOException {
-        TableSet set = state.hold();
-        try {
+        try (TableSet set = state.hold()) {
             if (set.sealed().isEmpty()) {
                 return false;
             }
             flush(set.sealed().getLast(), set.tables().size());
             return true;
-        } finally {
-            set.release();
         }
     }
 
@@ -96,8 +93,8 @@ public final class Flush implements WorkerDriver.Work {
                 boolean onlyOwn = mayMove && StoredKeys.isOwn(rows.key());
                 TableOutput output = tables.isEmpty()
                         ? files.create()
-                        : files.create(tables.getFirst().entry().run());
-                tables.add(open(write(memtable, rows, onlyOwn, output)));
+                        : files.create(tables.getFirst().run());
+                tables.addAll(files.openWritten(List.of(write(memtable, rows, onlyOwn, output))));
             }
         } catch (IOException | RuntimeException e) {
             tables.forEach(LiveTable::delete);
@@ -106,26 +103,11 @@ public final class Flush implements WorkerDriver.Work {
         preload.loadNew(tables);
         try {
             manifest.addFlushed(tables.stream().map(LiveTable::entry).toList(), memtable.applied());
-        } catch (ExhaustedException e) {
-            tables.forEach(LiveTable::delete);
-            throw e;
         } catch (IOException | RuntimeException e) {
-            for (LiveTable table : tables) {
-                table.letGo();
-            }
+            TableFiles.giveUp(tables, e);
             throw e;
         }
-        state.flushed(memtable, new SortedRun(tables.getFirst().entry().run(), tables));
-    }
-
-    /// Opens a new table. If this fails, its file is deleted, because no manifest has named it yet.
-    private LiveTable open(ManifestState.TableEntry entry) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> files.open(entry));
-        } catch (IOException e) {
-            files.discard(entry.id());
-            throw e;
-        }
+        state.flushed(memtable, new SortedRun(tables.getFirst().run(), tables));
     }
 
     /// Writes a memtable to a durable table, which no manifest lists yet.

@@ -68,8 +68,8 @@ public final class LongHistories {
     /// Returns the merge of the next oversized table that is to be measured. When all have had
     /// their turn, another round begins only if the circumstances have changed.
     Optional<Compaction> next(TableSet set, UnreadableTables unreadable, Reach reach, long roomBytes) {
-        Optional<Circumstances> now =
-                Optional.of(new Circumstances(removalsRevision(set, reach), reach, roomBytes / tableBytesMax));
+        long removals = LiveTable.revisionMax(set.tables(), table -> reach.limitsVersions() || table.hasRemovals());
+        Optional<Circumstances> now = Optional.of(new Circumstances(removals, reach, roomBytes / tableBytesMax));
         pausedSince.values().removeIf(since -> clock.monotonicNanos() - since >= PAUSE_NANOS);
         boolean isRoundOver = tooLarge.isEmpty() || unmeasured(set, unreadable).isEmpty();
         if (isRoundOver && !now.equals(roundBeganIn)) {
@@ -79,15 +79,6 @@ public final class LongHistories {
         return unmeasured(set, unreadable);
     }
 
-    private static long removalsRevision(TableSet set, Reach reach) {
-        return set.tables().stream()
-                .filter(table ->
-                        reach.limitsVersions() || table.entry().history().removals() > 0)
-                .mapToLong(table -> table.entry().revisionMax())
-                .max()
-                .orElse(0);
-    }
-
     private Optional<Compaction> unmeasured(TableSet set, UnreadableTables unreadable) {
         return CompactionPicker.rewrites(set.runs(), Compaction.Reason.LONG_HISTORY, this::isWorthALook)
                 .filter(merge -> !unreadable.areAmong(merge.inputs()))
@@ -95,15 +86,15 @@ public final class LongHistories {
     }
 
     private boolean isWorthALook(LiveTable table) {
-        return table.entry().fileBytes() - tableBytesMax > tableBytesMax / 4
+        return table.fileBytes() - tableBytesMax > tableBytesMax / 4
                 && table.entry().history().shadowing() > 0
-                && !tooLarge.contains(table.entry().id())
-                && !pausedSince.containsKey(table.entry().id());
+                && !tooLarge.contains(table.id())
+                && !pausedSince.containsKey(table.id());
     }
 
     /// Leaves the table of a merge alone for a minute, because that merge has met a full disk.
     void pause(Compaction merge) {
-        pausedSince.put(merge.inputs().getFirst().entry().id(), clock.monotonicNanos());
+        pausedSince.put(merge.inputs().getFirst().id(), clock.monotonicNanos());
     }
 
     /// Estimates, without writing anything, whether a merge makes its table at least a quarter
@@ -114,10 +105,10 @@ public final class LongHistories {
     /// @throws UnreadableException when a table is damaged
     boolean measure(Compaction merge, TableSet set, Reach reach, long roomBytes, Pace pace) throws IOException {
         LiveTable table = merge.inputs().getFirst();
-        long bytesMax = Math.min(table.entry().fileBytes() / 4 * 3, roomBytes - 2 * Disk.BLOCK_BYTES);
+        long bytesMax = Math.min(table.fileBytes() / 4 * 3, roomBytes - 2 * Disk.BLOCK_BYTES);
         Headroom left = new Headroom(table.entry().rows() - 1, bytesMax);
-        HistoryFilter filter = new HistoryFilter(
-                reach, merge.bottom(), SiteKeys.mayBeSite(set), new RemovalsAbove(set, reach, merge.reason()), left);
+        RemovalsAbove above = new RemovalsAbove(set, reach, merge.reason());
+        HistoryFilter filter = new HistoryFilter(reach, merge.bottom(), SiteKeys.mayBeSite(set), above, left);
         try (RowCursor rows = table.table().scan()) {
             for (rows.seekFirst(); rows.valid() && left.suffices(); rows.next()) {
                 Change change = VersionReader.changeAt(rows);
@@ -130,7 +121,7 @@ public final class LongHistories {
             }
             filter.end();
             if (!left.suffices()) {
-                tooLarge.add(table.entry().id());
+                tooLarge.add(table.id());
             }
             return left.suffices();
         } catch (Pace.AbandonedException | ExhaustedException e) {

@@ -6,6 +6,7 @@ import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.ClockCorrections;
 import dev.longboat.engine.internal.lsm.LargeChanges;
+import dev.longboat.engine.internal.lsm.Leases;
 import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.TimeIndex;
 import dev.longboat.rows.Change;
@@ -19,44 +20,33 @@ import dev.longboat.rows.RowSource;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.Arrays;
-import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Decides which of the store's own rows outlive a merge. For users' rows, [HistoryFilter] decides
 /// this. The rows of each key come newest first. Confined to one thread.
 final class OwnRows {
     /// Looks at the versions of users' keys. Damage counts as a yes.
-    record Holding(RowSource whole, Reach reach) {
+    private record Holding(VersionReader reader) {
         /// Whether a key's newest version is attached to a lease.
         boolean holds(long lease, Key key) throws IOException {
-            return ask(() -> reader().find(key.stored())
-                    .filter(put -> put.lease() == lease)
-                    .isPresent());
+            return UnreadableException.orIfDamaged(
+                    () -> reader.find(key.stored()).orElse(null) instanceof Change.Put put && put.lease() == lease,
+                    true);
         }
 
         /// Whether the history of a key still tells of a revision.
         boolean tells(byte[] storedKey, long revision) throws IOException {
-            return ask(() -> reader().changes(storedKey, revision + 1, 1).stream()
-                    .anyMatch(change -> change.at().revision() == revision));
-        }
-
-        private VersionReader reader() {
-            return new VersionReader(whole, reach, Long.MAX_VALUE, View.NEWEST);
-        }
-
-        private static boolean ask(UnreadableException.Reading<Boolean> question) throws IOException {
-            try {
-                return UnreadableException.unlessDamaged(question);
-            } catch (UnreadableException _) {
-                return true;
-            }
+            return UnreadableException.orIfDamaged(
+                    () -> reader.changes(storedKey, revision + 1, 1).stream()
+                            .anyMatch(change -> change.at().revision() == revision),
+                    true);
         }
     }
 
     private final Reach reach;
     private final boolean bottom;
     private final Holding holding;
-    private final LongPredicate leaseMayExist;
+    private final Leases leases;
     private final long lastCommitTime;
     private final long realMillis;
     private final ClockCorrections corrections;
@@ -77,14 +67,13 @@ final class OwnRows {
     private byte[] heldKey = {};
 
     /// @param bottom whether no older table holds a row of any of the keys
-    /// @param holding its answers must be at least as new as the rows
-    /// @param leaseMayExist takes the id of a lease; its answers too
-    /// @param state tells the last commit time, and the corrections of the clock
-    OwnRows(Reach reach, boolean bottom, Holding holding, LongPredicate leaseMayExist, AppliedState state) {
+    /// @param whole all rows of the store, at least as new as those of the merge
+    /// @param state tells the leases, the last commit time, and the corrections of the clock
+    OwnRows(Reach reach, boolean bottom, RowSource whole, AppliedState state) {
         this.reach = reach;
         this.bottom = bottom;
-        this.holding = holding;
-        this.leaseMayExist = leaseMayExist;
+        this.holding = new Holding(new VersionReader(whole, reach, Long.MAX_VALUE, View.NEWEST));
+        this.leases = state.leases();
         this.lastCommitTime = state.commitTime();
         this.realMillis = state.leases().reading().realMillis();
         this.corrections = state.corrections();
@@ -155,7 +144,7 @@ final class OwnRows {
     private boolean isCurrentDeadline(long lease) {
         boolean newest = lease != lastDeadlineOf;
         lastDeadlineOf = lease;
-        return newest && (lease == DeadlineRows.UPTIME || leaseMayExist.test(lease));
+        return newest && (lease == DeadlineRows.UPTIME || leases.mayExist(lease));
     }
 
     /// Whether a row of the [TimeIndex] is the first of its second, minute or hour.

@@ -38,8 +38,7 @@ public final class PassedTables {
     /// @param runs the runs, newest first
     UnreadableTables among(List<SortedRun> runs) {
         since.values().removeIf(passed -> clock.monotonicNanos() - passed >= RETRY_NANOS);
-        return new UnreadableTables(
-                runs, table -> since.containsKey(table.entry().id()));
+        return new UnreadableTables(runs, table -> since.containsKey(table.id()));
     }
 
     /// Lets all be tried again if a file or a value has got a good copy. A merge may have failed
@@ -63,18 +62,15 @@ public final class PassedTables {
         if (found.isEmpty()) {
             LOGGER.log(System.Logger.Level.ERROR, "a merge has failed, and is tried again in an hour", cause);
         }
-        (found.isEmpty() ? tables : found)
-                .forEach(table -> since.put(table.entry().id(), clock.monotonicNanos()));
+        (found.isEmpty() ? tables : found).forEach(table -> since.put(table.id(), clock.monotonicNanos()));
     }
 
     private boolean isDamaged(LiveTable table) throws IOException {
         try {
-            return UnreadableException.unlessDamaged(() -> {
-                table.table().verify();
-                return false;
-            });
+            UnreadableException.runUnlessDamaged(table.table()::verify);
+            return false;
         } catch (UnreadableException e) {
-            damaged.add(Table.nameOf(table.entry().id()), e, table.keys());
+            damaged.add(Table.nameOf(table.id()), e, table.keys());
             return true;
         }
     }

@@ -203,7 +203,7 @@ final class ReclaimPass {
                 .filter(table -> mayHaveGarbage(table, set, merges))
                 .toList();
         if (!left.isEmpty()) {
-            report(bytesOf(left) + bytesOfSegmentsBelow(firstNewSegment), "merges tables");
+            report(LiveTable.bytesOf(left) + bytesOfSegmentsBelow(firstNewSegment), "merges tables");
             if (merges.settle(left)) {
                 return true;
             }
@@ -277,10 +277,7 @@ final class ReclaimPass {
                 || parts.collector().isTableHeldBelow(firstNewTable)) {
             return await(bytesLeft, "waits for reads, uploads or backups that have begun earlier");
         }
-        if (goal != Goal.EVERYTHING) {
-            return end(VacuumStatus.State.DONE, "");
-        }
-        Optional<String> file = oldFile(set);
+        Optional<String> file = goal == Goal.EVERYTHING ? oldFile(set) : Optional.empty();
         if (file.isEmpty()) {
             return end(VacuumStatus.State.DONE, "");
         }
@@ -296,7 +293,7 @@ final class ReclaimPass {
     /// because a deletion that fails is only logged.
     private Optional<String> oldFile(TableSet set) throws IOException {
         Set<String> live =
-                set.tables().stream().map(it -> Table.nameOf(it.entry().id())).collect(Collectors.toSet());
+                set.tables().stream().map(it -> Table.nameOf(it.id())).collect(Collectors.toSet());
         String firstNew = Table.nameOf(firstNewTable);
         Stream<String> tables = listSynced(TableFiles.DIRECTORY)
                 .map(name -> TableFiles.DIRECTORY + "/" + name)
@@ -313,10 +310,6 @@ final class ReclaimPass {
         }
         parts.disk().syncDirectory(directory);
         return parts.disk().list(directory).stream();
-    }
-
-    private static long bytesOf(List<LiveTable> tables) {
-        return tables.stream().mapToLong(table -> table.entry().fileBytes()).sum();
     }
 
     private long bytesOfSegmentsBelow(int first) {

@@ -9,6 +9,7 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.space.Shortage;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -176,8 +177,7 @@ public final class Reclaimer {
                 return false;
             }
             LOGGER.log(
-                    System.Logger.Level.INFO,
-                    "a vacuum begins at revision " + parts.state().revision());
+                    Level.INFO, "a vacuum begins at revision " + parts.state().revision());
             vacuum = new ReclaimPass(parts, ReclaimPass.Goal.EVERYTHING, 0);
         }
         if (!copies.isEmpty()) {
@@ -198,9 +198,9 @@ public final class Reclaimer {
             return hasWorked;
         }
         if (status.state() == VacuumStatus.State.DONE) {
-            LOGGER.log(System.Logger.Level.INFO, "the vacuum is done");
+            LOGGER.log(Level.INFO, "the vacuum is done");
         } else {
-            LOGGER.log(System.Logger.Level.WARNING, "the vacuum has failed: " + status.detail());
+            LOGGER.log(Level.WARNING, "the vacuum has failed: " + status.detail());
             refuseCopies(vacuum.revision(), status.detail());
         }
         schedule.ended(vacuum.revision(), status.state() == VacuumStatus.State.DONE);
@@ -226,15 +226,12 @@ public final class Reclaimer {
     }
 
     private void refuseCopies(long upTo, String why) {
+        String message = "no backup is made, because it would have purged or erased values: " + why
+                + ". Try again when that has changed, or let a scheduled backup take the files as they are."
+                + " After damage, `lbserver recover` saves what is left";
         for (Copy copy : List.copyOf(copies)) {
             if (copy.revision() <= upTo && copies.remove(copy)) {
-                copy.mayBegin()
-                        .completeExceptionally(
-                                new BackupException(
-                                        "no backup is made, because it would have purged or"
-                                                + " erased values: " + why
-                                                + ". Try again when that has changed, or let a scheduled"
-                                                + " backup take the files as they are. After damage, `lbserver recover` saves what is left"));
+                copy.mayBegin().completeExceptionally(new BackupException(message));
             }
         }
     }

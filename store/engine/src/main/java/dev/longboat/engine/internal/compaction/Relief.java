@@ -269,13 +269,12 @@ final class Relief {
         }
         hasNews = false;
         logNanos = parts.clock().monotonicNanos() + LOG_PAUSE_NANOS;
+        String oldest = state.reach().horizon()
+                + TimeIndex.oldest(set, state).map(time -> " of " + time).orElse("");
         LOGGER.log(
                 System.Logger.Level.WARNING,
                 "space is short, so the oldest compacted history is given up early: undo reaches back to revision "
-                        + state.reach().horizon()
-                        + TimeIndex.oldest(set, state)
-                                .map(time -> " of " + time)
-                                .orElse("")
-                        + "; a larger " + (parts.space().isLimitedByQuota() ? "quota" : "disk") + " keeps more");
+                        + oldest + "; a larger " + (parts.space().isLimitedByQuota() ? "quota" : "disk")
+                        + " keeps more");
     }
 }

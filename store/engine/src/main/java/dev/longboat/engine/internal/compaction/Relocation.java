@@ -123,7 +123,7 @@ final class Relocation {
 
     private Optional<Pointer> leaving(Change change) {
         return change instanceof Change.Put put
-                        && bytesOf(put.value()) instanceof Stored.Framed(Pointer pointer)
+                        && Stored.bytesOf(put.value()) instanceof Stored.Framed(Pointer pointer)
                         && leaves(pointer)
                 ? Optional.of(pointer)
                 : Optional.empty();
@@ -199,7 +199,8 @@ final class Relocation {
             Pointer extent = written(moving.extent());
             int at = 0;
             for (Pointer old : moving.values()) {
-                Pointer place = within(extent, at, old);
+                Pointer place = new Pointer(
+                        extent.segment(), extent.generation(), extent.offset() + at, old.length(), old.crc32c());
                 values.noteMove(old, place);
                 places.add(place);
                 at += old.length();
@@ -259,11 +260,6 @@ final class Relocation {
         }
     }
 
-    /// Returns where the stored bytes of a value are. Compressed bytes are moved as they are.
-    private static Stored bytesOf(Stored value) {
-        return value instanceof Stored.Compressed compressed ? compressed.bytes() : value;
-    }
-
     /// Moves a large value extent by extent, and then its map.
     private Stored.Scattered moved(Stored.Scattered scattered) throws IOException {
         List<Piece> pieces = new ArrayList<>();
@@ -272,7 +268,7 @@ final class Relocation {
             if (leaves(from)) {
                 pace.spend(from.length());
                 byte[] bytes = UnreadableException.unlessDamaged(() -> values.readOnce(from));
-                Pointer place = append(ByteBuffer.wrap(bytes));
+                Pointer place = written(propose(ByteBuffer.wrap(bytes)));
                 values.noteMove(from, place);
                 pieces.add(piece.at(place));
             } else {
@@ -280,11 +276,7 @@ final class Relocation {
             }
         }
         ByteBuffer map = ExtentMap.encode(pieces, scattered.compressed());
-        return new Stored.Scattered(scattered.length(), append(map), scattered.compressed());
-    }
-
-    private Pointer append(ByteBuffer content) throws IOException {
-        return written(propose(content));
+        return new Stored.Scattered(scattered.length(), written(propose(map)), scattered.compressed());
     }
 
     private Pointer written(CompletableFuture<Pointer> extent) throws IOException {
@@ -297,10 +289,6 @@ final class Relocation {
         CompletableFuture<Pointer> done = new CompletableFuture<>();
         writer.proposeOwn(Proposal.Extent.moving(upload, pieces++, content, done));
         return done;
-    }
-
-    private static Pointer within(Pointer extent, int at, Pointer old) {
-        return new Pointer(extent.segment(), extent.generation(), extent.offset() + at, old.length(), old.crc32c());
     }
 
     private static Change.Put withValue(Change.Put put, Stored value) {

@@ -12,6 +12,7 @@ import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestEdit;
 import dev.longboat.manifest.ManifestState;
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -133,7 +134,7 @@ public final class SegmentCollector {
     /// Whether the file of a retired segment or table with a lower id than these is still kept.
     boolean isFileKeptBelow(int segment, long table) {
         return undeleted.stream().anyMatch(old -> old.id() < segment)
-                || retired.stream().anyMatch(old -> old.entry().id() < table && old.isFilePinned());
+                || retired.stream().anyMatch(old -> old.id() < table && old.isFilePinned());
     }
 
     /// Deletes the files of retired segments that no copy needs, and says if there were any.
@@ -146,8 +147,7 @@ public final class SegmentCollector {
             try {
                 journal.delete(segment.id());
             } catch (IOException e) {
-                LOGGER.log(
-                        System.Logger.Level.WARNING, "a segment's file stays until the next start: " + e.getMessage());
+                LOGGER.log(Level.WARNING, "a segment's file stays until the next start: " + e.getMessage());
             }
         }
         return !free.isEmpty();
@@ -177,10 +177,8 @@ public final class SegmentCollector {
     /// segments to which only these refer.
     long bytesKeptByReaders(TableSet set) {
         retired.removeIf(table -> !table.isFilePinned());
-        long bytes = retired.stream()
-                .filter(LiveTable::isHeld)
-                .mapToLong(table -> table.entry().fileBytes())
-                .sum();
+        long bytes =
+                LiveTable.bytesOf(retired.stream().filter(LiveTable::isHeld).toList());
         Set<Integer> segments = segmentsOfReaders();
         segments.removeAll(live(set).keySet());
         for (ChainedSegment segment : applied()) {
@@ -191,11 +189,10 @@ public final class SegmentCollector {
 
     /// Returns the size of the old files that only copies keep.
     long bytesKeptByCopies() {
-        return undeleted.stream().mapToLong(ChainedSegment::end).sum()
-                + retired.stream()
-                        .filter(table -> table.isFilePinned() && !table.isHeld())
-                        .mapToLong(table -> table.entry().fileBytes())
-                        .sum();
+        List<LiveTable> copied = retired.stream()
+                .filter(table -> table.isFilePinned() && !table.isHeld())
+                .toList();
+        return undeleted.stream().mapToLong(ChainedSegment::end).sum() + LiveTable.bytesOf(copied);
     }
 
     /// Returns the segments to which the retired tables of readers refer.
@@ -222,14 +219,10 @@ public final class SegmentCollector {
     /// @param isDiskTight whether the disk is too full for moves out of files that a copy keeps
     Set<Integer> victims(TableSet set, boolean pressed, Set<Integer> kept, long roomBytes, boolean isDiskTight) {
         movedFromKept.keySet().retainAll(kept);
-        return victims(
-                set,
-                applied(),
-                (segment, move) -> move.liveBytes() > 0
-                        && !(isDiskTight && pins.isBeingCopied(segment.id()))
-                        && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes())),
-                kept,
-                roomBytes);
+        BiPredicate<ChainedSegment, Move> isWanted = (segment, move) -> move.liveBytes() > 0
+                && !(isDiskTight && pins.isBeingCopied(segment.id()))
+                && (pressed ? isWorthMoving(segment, move) : isSparseAndFree(segment, move.liveBytes()));
+        return victims(set, applied(), isWanted, kept, roomBytes);
     }
 
     /// Chooses victims among these segments, however much of them is live. The one with the least
@@ -239,12 +232,9 @@ public final class SegmentCollector {
     Set<Integer> victimsAmong(TableSet set, List<ChainedSegment> segments, long roomBytes, boolean awaitsCopies) {
         // A copy may take long, so nothing more leaves its files before earlier moves have paid.
         boolean waits = awaitsCopies && (hasEmptied(set, segments) || !undeleted.isEmpty());
-        return victims(
-                set,
-                segments,
-                (segment, _) -> !pins.hasEntries(segment.id()) && !(waits && pins.isBeingCopied(segment.id())),
-                Set.of(),
-                roomBytes);
+        BiPredicate<ChainedSegment, Move> isWanted =
+                (segment, _) -> !pins.hasEntries(segment.id()) && !(waits && pins.isBeingCopied(segment.id()));
+        return victims(set, segments, isWanted, Set.of(), roomBytes);
     }
 
     private Set<Integer> victims(
@@ -259,12 +249,12 @@ public final class SegmentCollector {
         Map<Integer, List<LiveTable>> referring = referring(set);
         List<Move> moves = new ArrayList<>();
         for (ChainedSegment segment : segments) {
-            Move move = new Move(
-                    segment.id(), live.getOrDefault(segment.id(), 0L), referring.getOrDefault(segment.id(), List.of()));
-            if (live.containsKey(segment.id())
+            int id = segment.id();
+            Move move = new Move(id, live.getOrDefault(id, 0L), referring.getOrDefault(id, List.of()));
+            if (live.containsKey(id)
                     && isWanted.test(segment, move)
-                    && !stubborn.containsKey(segment.id())
-                    && !pins.isPinned(segment.id())) {
+                    && !stubborn.containsKey(id)
+                    && !pins.isPinned(id)) {
                 moves.add(move);
             }
         }
@@ -317,7 +307,7 @@ public final class SegmentCollector {
 
     /// Whether a reader holds a retired table with a lower id than this.
     boolean isTableHeldBelow(long id) {
-        return retired.stream().anyMatch(table -> table.entry().id() < id && table.isHeld());
+        return retired.stream().anyMatch(table -> table.id() < id && table.isHeld());
     }
 
     /// Allows a move out of a segment that readers keep, if all such moves together stay small.
@@ -331,10 +321,7 @@ public final class SegmentCollector {
     /// What must be moved out of a segment, and the tables that must be written anew for it.
     private record Move(int segment, long liveBytes, List<LiveTable> tables) {
         long largestTableBytes() {
-            return tables.stream()
-                    .mapToLong(table -> table.entry().fileBytes())
-                    .max()
-                    .orElse(0);
+            return tables.stream().mapToLong(LiveTable::fileBytes).max().orElse(0);
         }
     }
 
@@ -360,7 +347,6 @@ public final class SegmentCollector {
                 && bytesToMove(move.liveBytes(), move.tables().size()) < segment.end();
     }
 
-    /// The number of live bytes in the journal.
     static long liveBytes(TableSet set) {
         return sum(live(set));
     }
@@ -396,8 +382,7 @@ public final class SegmentCollector {
             for (int segment : table.bytesPerSegment().keySet()) {
                 if (victims.contains(segment)
                         || !Collections.disjoint(stubborn.getOrDefault(segment, Set.of()), inputs)) {
-                    stubborn.computeIfAbsent(segment, _ -> new HashSet<>())
-                            .add(table.entry().id());
+                    stubborn.computeIfAbsent(segment, _ -> new HashSet<>()).add(table.id());
                 }
             }
         }
@@ -412,7 +397,7 @@ public final class SegmentCollector {
     }
 
     private static Set<Long> ids(List<LiveTable> tables) {
-        return tables.stream().map(table -> table.entry().id()).collect(Collectors.toSet());
+        return tables.stream().map(LiveTable::id).collect(Collectors.toSet());
     }
 
     /// The segments that a replay no longer needs.

@@ -17,11 +17,7 @@ final class TrimGain {
     /// Whether a trim to a revision frees at least this many bytes. It reads rows until that is
     /// certain. Damage that hides the answer counts as no.
     static boolean reaches(TableSet set, long revision, long bytes) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> hiddenBytes(set, revision, bytes) >= bytes);
-        } catch (UnreadableException _) {
-            return false;
-        }
+        return UnreadableException.orIfDamaged(() -> hiddenBytes(set, revision, bytes) >= bytes, false);
     }
 
     private static long hiddenBytes(TableSet set, long revision, long enough) throws IOException {
@@ -34,20 +30,15 @@ final class TrimGain {
                 }
                 if (Arrays.equals(lastKey, rows.key())) {
                     bytes += lastKey.length + rows.payload().remaining();
-                    bytes += VersionReader.changeAt(rows) instanceof Change.Put put ? journalBytes(put.value()) : 0;
+                    if (VersionReader.changeAt(rows) instanceof Change.Put put) {
+                        Stored place = Stored.bytesOf(put.value());
+                        bytes += place instanceof Stored.Inline ? 0 : place.length();
+                    }
                 } else {
                     lastKey = rows.key().clone();
                 }
             }
         }
         return bytes;
-    }
-
-    private static long journalBytes(Stored value) {
-        return switch (value) {
-            case Stored.Inline _ -> 0;
-            case Stored.Compressed compressed -> journalBytes(compressed.bytes());
-            case Stored.Framed _, Stored.Scattered _, Stored.Uploaded _ -> value.length();
-        };
     }
 }

@@ -8,7 +8,6 @@ import dev.longboat.rows.StoredKeys;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
@@ -52,13 +51,11 @@ final class TrivialMoves {
         long largeBytes = largeBytes(tableBytesMax, tables);
         // A merge within one run is meant to cut or change its table.
         boolean mayMove = merge.reason() == Compaction.Reason.FEWER_RUNS
-                && merge.inputs().stream()
-                        .anyMatch(table -> !merge.run()
-                                .equals(OptionalLong.of(table.entry().run())));
+                && merge.inputs().stream().anyMatch(table -> !merge.run().equals(OptionalLong.of(table.run())));
         List<LiveTable> rewritten = new ArrayList<>();
         for (LiveTable table : merge.inputs()) {
             boolean moves = mayMove
-                    && table.entry().fileBytes() >= largeBytes
+                    && table.fileBytes() >= largeBytes
                     && staysAsItIs(table, victims)
                     && merge.inputs().stream().noneMatch(other -> !other.equals(table) && isInterleaved(table, other));
             (moves ? moved : rewritten).add(table);
@@ -71,7 +68,7 @@ final class TrivialMoves {
         // A merge without a run replaces whole runs, so the name of the oldest becomes free.
         OptionalLong run = moved.isEmpty() || merge.run().isPresent()
                 ? merge.run()
-                : OptionalLong.of(merge.inputs().getLast().entry().run());
+                : OptionalLong.of(merge.inputs().getLast().run());
         this.rest = new Compaction(rewritten, run, merge.bottom(), merge.reason(), merge.border());
     }
 
@@ -88,7 +85,7 @@ final class TrivialMoves {
         List<LiveTable> moving = new ArrayList<>();
         for (int count = 0; count < runs.size() && tables < FEW_TABLES; count++) {
             for (LiveTable table : runs.get(count).tables()) {
-                boolean isLarge = table.entry().fileBytes() >= largeBytes;
+                boolean isLarge = table.fileBytes() >= largeBytes;
                 if (isLarge && staysAsItIs(table, Set.of()) && moving.stream().noneMatch(table::overlaps)) {
                     moving.add(table);
                 } else if (isLarge || !StoredKeys.isOwn(table.lastKey())) {
@@ -112,7 +109,7 @@ final class TrivialMoves {
         return history.shadowing() == 0
                 && history.removals() == 0
                 && !StoredKeys.isOwn(table.firstKey())
-                && Collections.disjoint(table.bytesPerSegment().keySet(), victims);
+                && !table.refersToAny(victims);
     }
 
     /// Whether another table has a row between the first and the last key of a table. If it cannot

@@ -47,15 +47,12 @@ final class VacuumSchedule {
 
     /// Returns the revision of the last purge or erase; 0 if there is none, or damage hides it.
     long marked() throws IOException {
-        TableSet set = parts.state().hold();
-        try {
+        try (TableSet set = parts.state().hold()) {
             return UnreadableException.unlessDamaged(() -> set.find(PurgeMark.KEY.stored(), Long.MAX_VALUE))
                     .map(row -> row.at().revision())
                     .orElse(0L);
         } catch (UnreadableException _) {
             return 0;
-        } finally {
-            set.release();
         }
     }
 

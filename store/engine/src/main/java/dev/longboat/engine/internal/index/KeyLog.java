@@ -47,7 +47,6 @@ final class KeyLog {
 
     /// @param delta 1 if the key was created, -1 if it was deleted, and otherwise 0
     /// @param isRemoval whether versions of it were removed, which changes its past too
-    @SuppressWarnings("ArrayRecordComponent") // never compared
     record Entry(byte[] key, long revision, int delta, boolean isRemoval) {}
 
     /// Whole entries, up to the position of the buffer. Guarded by the [LiveIndex].
@@ -64,18 +63,10 @@ final class KeyLog {
     }
 
     /// The entries between two positions of the log, oldest first. Immutable.
-    static final class Tail {
+    ///
+    /// @param parts each has whole entries between its position and its limit
+    record Tail(List<ByteBuffer> parts, long end) {
         static final Tail EMPTY = new Tail(List.of(), 0);
-
-        /// Each has whole entries between its position and its limit.
-        private final List<ByteBuffer> parts;
-
-        private final long end;
-
-        private Tail(List<ByteBuffer> parts, long end) {
-            this.parts = parts;
-            this.end = end;
-        }
 
         @SuppressWarnings("ByteBufferBackingArray") // Each part is a duplicate of an allocated buffer.
         List<Entry> within(KeyRange range) {

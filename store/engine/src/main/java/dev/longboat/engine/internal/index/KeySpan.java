@@ -155,11 +155,8 @@ final class KeySpan {
             both.addAll(keys);
             both.addAll(next.keys);
         }
-        KeySpan span = new KeySpan(
-                KeyRange.ofStored(from(), next.to()),
-                both,
-                deadRows + next.deadRows,
-                Math.max(changedAt, next.changedAt));
+        KeyRange whole = KeyRange.ofStored(from(), next.to());
+        KeySpan span = new KeySpan(whole, both, deadRows + next.deadRows, Math.max(changedAt, next.changedAt));
         span.count = count + next.count;
         return span;
     }

@@ -6,7 +6,9 @@ import dev.longboat.api.Order;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.StoredKeys;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -30,14 +32,21 @@ public final class LiveIndex {
     /// The most spans that are looked at under the lock.
     private static final int SPANS_MAX = 1024;
 
+    private static final int SAMPLES_MAX = 64;
+
     @GuardedBy("this")
     private final SpanMap spans;
 
     @GuardedBy("this")
     private final KeyLog log;
 
+    /// The latest of the keys that were deleted where the index knows nothing. They show where
+    /// deleted keys pile up.
     @GuardedBy("this")
-    private final DeleteSamples samples = new DeleteSamples();
+    private final Deque<byte[]> samples = new ArrayDeque<>();
+
+    @GuardedBy("this")
+    private long unknownDeletes;
 
     /// What a read sees. Immutable.
     ///
@@ -77,8 +86,11 @@ public final class LiveIndex {
         KeyLog.Entry change = new KeyLog.Entry(key, effect.change().at().revision(), effect.keysDelta(), isRemoval);
         synchronized (this) {
             log.add(change);
-            if (!spans.apply(change) && change.delta() < 0) {
-                samples.note(key);
+            if (!spans.apply(change) && change.delta() < 0 && ++unknownDeletes % DELETES_PER_SAMPLE == 0) {
+                if (samples.size() == SAMPLES_MAX) {
+                    samples.removeFirst();
+                }
+                samples.addLast(key);
             }
             spans.evictIfFull();
         }
@@ -86,7 +98,9 @@ public final class LiveIndex {
 
     /// Returns some of the keys that were deleted outside the known ranges since the last call.
     public synchronized List<byte[]> takeDeleteSamples() {
-        return samples.take();
+        List<byte[]> taken = List.copyOf(samples);
+        samples.clear();
+        return taken;
     }
 
     /// Returns the live keys of the first part of a range, or says that it must be scanned.
@@ -135,10 +149,8 @@ public final class LiveIndex {
             KeyRange before = Stretch.before(rewritten.get().storedFrom(), range, Order.ASCENDING);
             return before.isEmpty() ? new Stretch.Unknown(rewritten.get(), false) : count(before, asOf);
         }
-        return new Stretch.Counted(
-                section.range(),
-                count - Rollback.growth(changes),
-                section.spans().size());
+        count -= Rollback.growth(changes);
+        return new Stretch.Counted(section.range(), count, section.spans().size());
     }
 
     /// Returns the gap at the beginning of a range, or the spans that follow each other there.

@@ -40,22 +40,20 @@ public final class ScanReport implements AutoCloseable {
 
     /// Begins the report of a scan that has the index learn its range, such as that of a count.
     public ScanReport(LiveIndex index, Stretch.Unknown stretch, Order order, LiveIndex.AsOf asOf) {
-        this(index, stretch, order, asOf, !stretch.isEvicted());
+        this.index = index;
+        this.asOf = asOf;
+        this.order = order;
+        this.isEvicted = stretch.isEvicted();
+        this.reportsAll = !isEvicted;
+        this.rest = stretch.range();
     }
 
     /// Begins the report of a list. To scan a cheap range again costs no more than to look its keys
     /// up, so the index is told of one only if it is short and was read to its end.
     public static ScanReport ofList(LiveIndex index, Stretch.Unknown stretch, Order order, LiveIndex.AsOf asOf) {
-        return new ScanReport(index, stretch, order, asOf, false);
-    }
-
-    private ScanReport(LiveIndex index, Stretch.Unknown stretch, Order order, LiveIndex.AsOf asOf, boolean reportsAll) {
-        this.reportsAll = reportsAll;
-        this.index = index;
-        this.asOf = asOf;
-        this.order = order;
-        this.isEvicted = stretch.isEvicted();
-        this.rest = stretch.range();
+        ScanReport report = new ScanReport(index, stretch, order, asOf);
+        report.reportsAll = false;
+        return report;
     }
 
     /// Notes the next key of the scan.

@@ -112,20 +112,16 @@ public final class AppliedState {
             throws IOException {
         Applied applied = live.applied();
         this.past = live.past();
-        this.feed = new ChangeFeed(new MemoryBudget(options.memoryBytes()).changeFeedBytes(), applied.revision() + 1);
-        this.liveIndex = new LiveIndex(new MemoryBudget(options.memoryBytes()).liveIndexBytes(), applied.revision());
+        MemoryBudget budget = new MemoryBudget(options.memoryBytes());
+        this.feed = new ChangeFeed(budget.changeFeedBytes(), applied.revision() + 1);
+        this.liveIndex = new LiveIndex(budget.liveIndexBytes(), applied.revision());
         this.inlineBytesMax = options.inlineValueBytesMax();
         this.values = values;
         this.pins = pins;
         this.settings = applied.settings();
         this.trimState = applied.trimState();
         // Tables do not tell trims from other removals.
-        this.reach = applied.reach()
-                .withLastTrim(tables.stream()
-                        .filter(table -> table.entry().history().removals() > 0)
-                        .mapToLong(table -> table.entry().revisionMax())
-                        .max()
-                        .orElse(0));
+        this.reach = applied.reach().withLastTrim(LiveTable.revisionMax(tables, LiveTable::hasRemovals));
         this.current = new TableSet(new Memtable(pins.pin()), List.of(), SortedRun.of(tables));
         this.authors = Authors.of(current.runs(), applied.revision());
         this.leases = Leases.of(current, authors, new Features(live.features()));
@@ -148,7 +144,6 @@ public final class AppliedState {
         return lastRemoval > seen;
     }
 
-    /// Returns the index of the last entry that was applied.
     public long index() {
         return index;
     }
@@ -163,7 +158,6 @@ public final class AppliedState {
         return steps;
     }
 
-    /// Returns the entries at which the commit time went back.
     public ClockCorrections corrections() {
         return corrections;
     }
@@ -173,12 +167,10 @@ public final class AppliedState {
         return note;
     }
 
-    /// Returns how many keys exist.
     public long keys() {
         return totals.keys();
     }
 
-    /// Returns the totals of all changes applied so far.
     public Totals totals() {
         return totals;
     }
@@ -188,7 +180,6 @@ public final class AppliedState {
         return reach;
     }
 
-    /// Returns the settings of the store.
     public StoreSettings settings() {
         return settings;
     }
@@ -208,27 +199,22 @@ public final class AppliedState {
         return past;
     }
 
-    /// Returns everybody who has committed something under their name.
     public Authors authors() {
         return authors;
     }
 
-    /// Returns the leases that exist.
     public Leases leases() {
         return leases;
     }
 
-    /// Returns the feed that tells watches what has been applied.
     public ChangeFeed feed() {
         return feed;
     }
 
-    /// Returns the index of the keys that are alive.
     public LiveIndex liveIndex() {
         return liveIndex;
     }
 
-    /// Returns how many sealed memtables wait to be flushed.
     public int sealedCount() {
         return current.sealed().size();
     }
@@ -426,9 +412,8 @@ public final class AppliedState {
             return;
         }
         steps.storeIn(set.active());
-        List<Memtable.Sealed> sealed = new ArrayList<>();
-        sealed.add(new Memtable.Sealed(set.active(), applied(position)));
-        sealed.addAll(set.sealed());
+        List<Memtable.Sealed> sealed = new ArrayList<>(set.sealed());
+        sealed.addFirst(new Memtable.Sealed(set.active(), applied(position)));
         replace(new TableSet(new Memtable(pins.pin()), sealed, set.runs()));
     }
 
@@ -447,9 +432,8 @@ public final class AppliedState {
         if (sealed.isEmpty() || sealed.removeLast().rows() != memtable.rows()) {
             throw new IllegalStateException("only the oldest sealed memtable is flushed");
         }
-        List<SortedRun> runs = new ArrayList<>();
-        runs.add(run);
-        runs.addAll(set.runs());
+        List<SortedRun> runs = new ArrayList<>(set.runs());
+        runs.addFirst(run);
         memtable.rows().flushedTo(run);
         replace(new TableSet(set.active(), sealed, runs));
     }
@@ -461,8 +445,7 @@ public final class AppliedState {
         TableSet set = current;
         Set<LiveTable> gone = new HashSet<>(replaced);
         gone.addAll(tables);
-        List<LiveTable> left = TableOrder.replace(
-                set.tables(), gone::contains, tables, table -> table.entry().run());
+        List<LiveTable> left = TableOrder.replace(set.tables(), gone::contains, tables, LiveTable::run);
         replaced.forEach(LiveTable::retire);
         replace(new TableSet(set.active(), set.sealed(), SortedRun.of(left)));
     }

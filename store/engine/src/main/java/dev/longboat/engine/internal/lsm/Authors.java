@@ -52,7 +52,7 @@ public final class Authors {
 
     private void read(RowCursor rows, long revision) throws IOException {
         try {
-            UnreadableException.unlessDamaged(() -> readUpwards(rows));
+            UnreadableException.runUnlessDamaged(() -> readUpwards(rows));
         } catch (UnreadableException e) {
             LOGGER.log(
                     System.Logger.Level.ERROR,
@@ -61,29 +61,19 @@ public final class Authors {
             // Every new author takes a separate revision, so no number is above the revision.
             last = revision;
             loss = Optional.of(e);
-            readDownwards(rows);
+            UnreadableException.succeeds(() -> readDownwards(rows)); // From the last one back to the damage.
         }
     }
 
-    /// @return how many authors are known now
-    private int readUpwards(RowCursor rows) throws IOException {
+    private void readUpwards(RowCursor rows) throws IOException {
         for (rows.seek(Author.first(), Long.MAX_VALUE); isAtAuthor(rows); rows.next()) {
             add(Author.of(rows.key(), VersionReader.changeAt(rows)));
         }
-        return names.size();
     }
 
-    /// Reads the authors from the last one back to the damage.
     private void readDownwards(RowCursor rows) throws IOException {
-        try {
-            UnreadableException.unlessDamaged(() -> {
-                for (rows.seekBefore(Author.end(), Long.MAX_VALUE); isAtAuthor(rows); rows.previous()) {
-                    add(Author.of(rows.key(), VersionReader.changeAt(rows)));
-                }
-                return names.size();
-            });
-        } catch (UnreadableException _) {
-            // This is the damage at which the first pass ended.
+        for (rows.seekBefore(Author.end(), Long.MAX_VALUE); isAtAuthor(rows); rows.previous()) {
+            add(Author.of(rows.key(), VersionReader.changeAt(rows)));
         }
     }
 

@@ -150,7 +150,6 @@ public final class ChangeFeed {
         return !watcher.isQuiet();
     }
 
-    /// Whether nothing is unread by a watcher.
     public synchronized boolean isQuiet(Watcher watcher) {
         return watcher.isQuiet();
     }

@@ -10,7 +10,6 @@ import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Moment;
-import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
@@ -67,8 +66,9 @@ public record ClockCorrections(List<Correction> all) {
     static ClockCorrections of(TableSet set, Features features) throws IOException {
         List<Correction> all = new ArrayList<>();
         try {
-            var _ = features.containsAll(Features.CLOCK_CORRECTIONS)
-                    && UnreadableException.unlessDamaged(() -> read(set, all));
+            if (features.containsAll(Features.CLOCK_CORRECTIONS)) {
+                UnreadableException.runUnlessDamaged(() -> read(set, all));
+            }
         } catch (UnreadableException e) {
             System.getLogger("dev.longboat.engine")
                     .log(
@@ -79,23 +79,21 @@ public record ClockCorrections(List<Correction> all) {
         return new ClockCorrections(List.copyOf(all));
     }
 
-    private static boolean read(TableSet set, List<Correction> all) throws IOException {
+    private static void read(TableSet set, List<Correction> all) throws IOException {
         try (RowCursor rows = set.cursor()) {
-            for (rows.seek(key(0), Long.MAX_VALUE);
-                    rows.valid() && Arrays.equals(rows.key(), key(rows.revision()));
-                    rows.next()) {
-                all.add(new Correction(
-                        rows.revision(), rows.stamp(), ((Change.Put) VersionReader.changeAt(rows)).version()));
+            rows.seek(StoredKeys.own(KIND, 0), Long.MAX_VALUE);
+            for (; rows.valid() && Arrays.equals(rows.key(), StoredKeys.own(KIND, rows.revision())); rows.next()) {
+                Change.Put row = (Change.Put) VersionReader.changeAt(rows);
+                all.add(new Correction(rows.revision(), rows.stamp(), row.version()));
             }
         }
-        return true;
     }
 
     /// Adds the row of an entry whose time is before the last one, and returns all corrections.
     public ClockCorrections with(Memtable memtable, EntryCodec.Head entry, long wrongMillis) {
         Correction added = new Correction(entry.baseRevision() + 1, entry.commitTime(), wrongMillis);
         Moment at = new Moment(added.revision(), 0, 0, added.millis(), 0, 0);
-        memtable.add(key(added.revision()), new Change.Put(at, 0, wrongMillis, 0, new Stored.Inline(new byte[0])));
+        memtable.add(StoredKeys.own(KIND, added.revision()), Change.Put.own(at, 0, wrongMillis, 0));
         return new ClockCorrections(
                 Stream.concat(all.stream(), Stream.of(added)).toList());
     }
@@ -130,13 +128,5 @@ public record ClockCorrections(List<Correction> all) {
     /// Whether this is the stored key of a correction's row.
     public static boolean isKey(byte[] storedKey) {
         return StoredKeys.isOwn(storedKey) && storedKey[1] == KIND;
-    }
-
-    private static byte[] key(long revision) {
-        return ByteBuffer.allocate(2 + Long.BYTES)
-                .put(StoredKeys.SYSTEM)
-                .put(KIND)
-                .putLong(revision)
-                .array();
     }
 }

@@ -107,7 +107,6 @@ public final class EntryLog {
         chunks.clear();
     }
 
-    /// Returns the journal that holds the log.
     public Journal journal() {
         return Objects.requireNonNull(journal, "the journal is not open yet");
     }
@@ -133,7 +132,6 @@ public final class EntryLog {
         return extentBytes;
     }
 
-    /// Returns the pins of the journal's segments.
     public SegmentPins pins() {
         return pins;
     }
@@ -143,7 +141,6 @@ public final class EntryLog {
         return uncommitted.getLast();
     }
 
-    /// Returns the entries that are not committed yet, in their order.
     List<PlacedEntry> uncommitted() {
         return List.copyOf(uncommitted);
     }
@@ -158,17 +155,13 @@ public final class EntryLog {
 
     /// Appends a piece of a large value.
     public Pointer append(long upload, int number, ByteBuffer content) throws IOException {
-        Pointer pointer = appendExtent(upload, number, content);
+        Pointer pointer = appendMoved(upload, number, content);
         lastSegmentWithNewData = pointer.segment();
         return pointer;
     }
 
-    /// Appends a piece of the values that a merge moves.
+    /// Appends a piece of the values that a merge moves, which are no new data.
     public Pointer appendMoved(long upload, int number, ByteBuffer content) throws IOException {
-        return appendExtent(upload, number, content);
-    }
-
-    private Pointer appendExtent(long upload, int number, ByteBuffer content) throws IOException {
         ByteBuffer payload = journal().begin(EXTENT_HEAD_BYTES + content.remaining());
         Position at = journal().payloadPosition().plus(EXTENT_HEAD_BYTES);
         Pointer pointer = Pointer.to(at, journal().generation(), content);
@@ -234,15 +227,9 @@ public final class EntryLog {
 
     private void add(FrameHead head, Position before, Position at, int generation, ByteBuffer payload) {
         boolean commitsDraft = EntryCodec.commitsDraft(payload);
-        uncommitted.addLast(new PlacedEntry(
-                head.term(),
-                head.index(),
-                commitsDraft ? beforeChunks : before,
-                at,
-                generation,
-                payload,
-                maps,
-                commitsDraft ? chunks.draft() : Draft.NONE));
+        Position begins = commitsDraft ? beforeChunks : before;
+        Draft draft = commitsDraft ? chunks.draft() : Draft.NONE;
+        uncommitted.addLast(new PlacedEntry(head.term(), head.index(), begins, at, generation, payload, maps, draft));
     }
 
     /// Keeps out builds that could not read an entry, or the values that may follow it, before the
@@ -306,10 +293,9 @@ public final class EntryLog {
     public void keepLast() {
         PlacedEntry last = uncommitted.removeLast().kept();
         uncommitted.addLast(last);
-        last.maps()
-                .uploads()
-                .forEach(value -> value.pieces()
-                        .forEach(piece -> kept.cover(piece.pointer().segment())));
+        for (Stored.Uploaded value : last.maps().uploads()) {
+            value.pieces().forEach(piece -> kept.cover(piece.pointer().segment()));
+        }
         last.draft().segments().forEach(kept::cover);
     }
 

@@ -7,7 +7,6 @@ import dev.longboat.rows.Moment;
 import dev.longboat.rows.Reach;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 
@@ -29,7 +28,6 @@ import java.util.concurrent.TimeUnit;
 /// Immutable; holds no state.
 public final class LargeChanges {
     private static final byte KIND = 'm';
-    private static final int KEY_BYTES = 2 + Long.BYTES;
     private static final int PREFIX_BYTES_MAX = 200;
 
     private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);
@@ -76,17 +74,12 @@ public final class LargeChanges {
         return lastCommitTime - DAY_MILLIS + 1;
     }
 
-    /// Whether a key belongs to one of these rows.
     public static boolean isKey(byte[] storedKey) {
-        return storedKey.length == KEY_BYTES && storedKey[0] == StoredKeys.SYSTEM && storedKey[1] == KIND;
+        return StoredKeys.isOwn(storedKey, KIND, StoredKeys.NUMBERED_BYTES);
     }
 
     /// Returns the key of the row of a revision.
     public static byte[] key(long revision) {
-        return ByteBuffer.allocate(KEY_BYTES)
-                .put(StoredKeys.SYSTEM)
-                .put(KIND)
-                .putLong(revision)
-                .array();
+        return StoredKeys.own(KIND, revision);
     }
 }

@@ -37,39 +37,22 @@ public final class Leases {
     /// Is told of changes.
     public interface Listener {
         /// A lease was granted that counts only the time for which the store runs.
-        void granted(Lease lease);
+        default void granted(Lease lease) {}
 
         /// An expiring lease was granted or renewed.
         ///
         /// @param deadlineMillis in the `RealTime`; empty if damage hides it
-        void expires(Lease lease, OptionalLong deadlineMillis);
+        default void expires(Lease lease, OptionalLong deadlineMillis) {}
 
         /// A reading of the `RealTime` was stored by the entry with an index.
-        void read(DeadlineRows.Reading time, long index);
+        default void read(DeadlineRows.Reading time, long index) {}
 
         /// A lease has ended.
-        void ended(long id);
+        default void ended(long id) {}
 
         /// Keys have left implicit leases, which may hold no others.
-        void mayBeEmpty(List<Lease> leases);
+        default void mayBeEmpty(List<Lease> leases) {}
     }
-
-    private static final Listener NOBODY = new Listener() {
-        @Override
-        public void granted(Lease lease) {}
-
-        @Override
-        public void expires(Lease lease, OptionalLong deadlineMillis) {}
-
-        @Override
-        public void read(DeadlineRows.Reading time, long index) {}
-
-        @Override
-        public void ended(long id) {}
-
-        @Override
-        public void mayBeEmpty(List<Lease> leases) {}
-    };
 
     /// What is stored of a lease.
     ///
@@ -97,7 +80,7 @@ public final class Leases {
 
     private final ConcurrentNavigableMap<Long, Terms> byId = new ConcurrentSkipListMap<>();
     private final Authors authors;
-    private volatile Listener listener = NOBODY;
+    private volatile Listener listener = new Listener() {};
     private volatile long uptimeMillis;
     private volatile DeadlineRows.Reading reading = DeadlineRows.Reading.NONE;
 
@@ -119,7 +102,7 @@ public final class Leases {
         Leases leases = new Leases(authors);
         try (RowCursor rows = set.cursor()) {
             try {
-                UnreadableException.unlessDamaged(() -> leases.readUpwards(rows));
+                UnreadableException.runUnlessDamaged(() -> leases.readUpwards(rows));
             } catch (UnreadableException e) {
                 LOGGER.log(
                         System.Logger.Level.ERROR,
@@ -147,7 +130,7 @@ public final class Leases {
     private void readDeadlines(TableSet set) throws IOException {
         AtomicLong last = new AtomicLong(-1);
         try (RowCursor rows = set.cursor()) {
-            boolean isWhole = succeeds(() -> {
+            boolean isWhole = UnreadableException.succeeds(() -> {
                 rows.seek(DeadlineRows.first(), Long.MAX_VALUE);
                 for (; rows.valid() && DeadlineRows.isKey(rows.key()); rows.next()) {
                     long id = DeadlineRows.lease(rows.key());
@@ -163,31 +146,27 @@ public final class Leases {
         }
     }
 
-    /// @return how many rows were read
-    private int readUpwards(RowCursor rows) throws IOException {
-        int count = 0;
+    private void readUpwards(RowCursor rows) throws IOException {
         byte[] last = {};
         for (rows.seek(LeaseRows.first(), Long.MAX_VALUE); isAtLease(rows); rows.next()) {
             if (!Arrays.equals(rows.key(), last)) {
                 last = rows.key().clone();
                 apply(last, VersionReader.changeAt(rows));
             }
-            count++;
         }
-        return count;
     }
 
     /// Looks up each lease that a run names before and after its damage, if it has any. A lookup
     /// asks the filter of a table first, so it seldom meets a damaged block that lacks the lease.
     private void readAround(SortedRun run, TableSet set) throws IOException {
         try (RowCursor rows = run.cursor(Interest.ALL)) {
-            boolean isWhole = succeeds(() -> {
+            boolean isWhole = UnreadableException.succeeds(() -> {
                 for (rows.seek(LeaseRows.first(), Long.MAX_VALUE); isAtLease(rows); rows.next()) {
                     lookUp(rows.key().clone(), set);
                 }
             });
             if (!isWhole) {
-                succeeds(() -> {
+                UnreadableException.succeeds(() -> {
                     for (rows.seekBefore(LeaseRows.end(), Long.MAX_VALUE); isAtLease(rows); rows.previous()) {
                         lookUp(rows.key().clone(), set);
                     }
@@ -197,24 +176,7 @@ public final class Leases {
     }
 
     private void lookUp(byte[] storedKey, TableSet set) throws IOException {
-        succeeds(() -> set.find(storedKey, Long.MAX_VALUE).ifPresent(newest -> apply(storedKey, newest)));
-    }
-
-    /// Reads rows that may be damaged.
-    private interface RowReading {
-        void run() throws IOException;
-    }
-
-    /// Runs a reading, and returns false if it has ended at damage.
-    private static boolean succeeds(RowReading reading) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> {
-                reading.run();
-                return true;
-            });
-        } catch (UnreadableException _) {
-            return false;
-        }
+        UnreadableException.succeeds(() -> set.find(storedKey, Long.MAX_VALUE).ifPresent(row -> apply(storedKey, row)));
     }
 
     private static boolean isAtLease(RowCursor rows) {
@@ -240,11 +202,8 @@ public final class Leases {
     void apply(byte[] storedKey, Change change) {
         long id = LeaseRows.lease(storedKey);
         if (change instanceof Change.Put put) {
-            Lease lease = new Lease(
-                    id,
-                    Duration.ofMillis(put.lease()),
-                    put.createRevision(),
-                    authors.name(put.at().author()));
+            String author = authors.name(put.at().author());
+            Lease lease = new Lease(id, Duration.ofMillis(put.lease()), put.createRevision(), author);
             Terms terms = new Terms(lease, LeaseRows.Kind.of(put), lease.ttl().toMillis(), 0);
             if (terms.expires()) {
                 byId.put(id, terms.until(DEADLINE_UNKNOWN)); // The row of its deadline follows.
@@ -276,9 +235,8 @@ public final class Leases {
 
     /// Applies the row of a leased key.
     void applyAttachment(byte[] storedKey, Change change) {
-        byId.computeIfPresent(
-                LeaseRows.lease(storedKey),
-                (_, old) -> old.attachedAt(change.at().revision()));
+        long revision = change.at().revision();
+        byId.computeIfPresent(LeaseRows.lease(storedKey), (_, old) -> old.attachedAt(revision));
     }
 
     /// Notes that a draft follows a revision. It may attach keys to any lease.

@@ -12,11 +12,15 @@ import dev.longboat.table.Table;
 import dev.longboat.table.TableSearch;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A table file that may still be read. It counts the table sets and flushed memtables that hold
@@ -67,6 +71,35 @@ public final class LiveTable {
 
     public ManifestState.TableEntry entry() {
         return entry;
+    }
+
+    public long id() {
+        return entry.id();
+    }
+
+    public long run() {
+        return entry.run();
+    }
+
+    public long fileBytes() {
+        return entry.fileBytes();
+    }
+
+    public boolean hasRemovals() {
+        return entry.history().removals() > 0;
+    }
+
+    public static long bytesOf(List<LiveTable> tables) {
+        return tables.stream().mapToLong(LiveTable::fileBytes).sum();
+    }
+
+    /// Returns the highest revision in those of some tables that pass a test; 0 if none does.
+    public static long revisionMax(List<LiveTable> tables, Predicate<LiveTable> test) {
+        return tables.stream()
+                .filter(test)
+                .mapToLong(table -> table.entry.revisionMax())
+                .max()
+                .orElse(0);
     }
 
     /// Makes the table a part of another run, in the table sets that are made from now on. Only the
@@ -148,6 +181,10 @@ public final class LiveTable {
     /// id.
     public Map<Integer, Long> bytesPerSegment() {
         return table.summary().bytesPerSegment();
+    }
+
+    public boolean refersToAny(Set<Integer> segments) {
+        return !Collections.disjoint(bytesPerSegment().keySet(), segments);
     }
 
     /// Closes the file of a table that nothing holds, and keeps it on disk, because a manifest may

@@ -10,6 +10,7 @@ import dev.longboat.table.RowDecoder;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableSearch;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -176,11 +177,6 @@ public final class Memtable {
         return heap;
     }
 
-    /// Returns the newest change of the key at or before the revision.
-    Optional<Change> find(byte[] storedKey, long revision) throws IOException {
-        return Optional.ofNullable(find(new Probe(storedKey, revision, true)));
-    }
-
     /// Returns the change that a look-up asks for; null if it is not in this memtable.
     @Nullable
     Change find(Probe probe) throws IOException {
@@ -269,10 +265,8 @@ public final class Memtable {
             }
             case Place.Flushed(SortedRun run) -> {
                 // No range has both the store's own rows and others, so one table has all of it.
-                Table table = (StoredKeys.isOwn(from)
-                                ? run.tables().getFirst()
-                                : run.tables().getLast())
-                        .table();
+                List<LiveTable> tables = run.tables();
+                Table table = (StoredKeys.isOwn(from) ? tables.getFirst() : tables.getLast()).table();
                 yield table.cursorAt(table.summary(from, to).before() + number);
             }
         };
@@ -311,7 +305,6 @@ public final class Memtable {
         return to < from ? 0 : (long) (shadowing.get() * (to - from + 1.0) / (last - from + 1.0));
     }
 
-    /// Whether any row is a removal.
     public boolean hasRemovals() {
         return removals;
     }

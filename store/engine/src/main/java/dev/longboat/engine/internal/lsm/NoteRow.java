@@ -33,9 +33,7 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
 
     private static final byte NOTE = 'n';
     private static final byte PART = 'p';
-    private static final int REVISION_OFFSET = 2;
-    private static final int NOTE_KEY_BYTES = REVISION_OFFSET + Long.BYTES;
-    private static final int PART_KEY_BYTES = NOTE_KEY_BYTES + Long.BYTES;
+    private static final int PART_KEY_BYTES = StoredKeys.NUMBERED_BYTES + Long.BYTES;
 
     /// How long the note of a single key outlasts its version, so that a change can be continued.
     private static final long GRACE_MILLIS = TimeUnit.DAYS.toMillis(1);
@@ -78,7 +76,6 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
     ///
     /// @param prefix the first bytes of their stored form; none while there is no key
     /// @param isWhole whether that is the one key
-    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     public record Keys(byte[] prefix, boolean isWhole) {
         public static final Keys NONE = new Keys(new byte[0], false);
 
@@ -131,15 +128,13 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
                 purpose.undoes().map(Revisions::spans).orElse(List.of()),
                 span -> value.put(span.first()).put(span.last()));
         value.put(purpose.isUnfinished()).put(keys.prefix()).put(keys.isWhole());
-        return new Effect(
-                key(revision),
-                new Change.Put(at, change, author, purpose.revertsTo(), new Stored.Inline(value.finish())),
-                0);
+        Change row = new Change.Put(at, change, author, purpose.revertsTo(), new Stored.Inline(value.finish()));
+        return new Effect(key(revision), row, 0);
     }
 
     /// Returns the effect by which a change finds this later revision.
     public Effect listed(Moment at) {
-        return new Effect(partKey(change, revision), new Change.Put(at, 0, 0, 0, new Stored.Inline(new byte[0])), 0);
+        return new Effect(partKey(change, revision), Change.Put.own(at, 0, 0, 0), 0);
     }
 
     /// Returns the [#change] of a row, without reading the rest.
@@ -158,13 +153,9 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
         Text text = new Text(value.text(), value.text());
         List<Revisions.Span> spans = value.list(() -> new Revisions.Span(value.u64(), value.u64()));
         Optional<Revisions> undoes = spans.isEmpty() ? Optional.empty() : Optional.of(new Revisions(spans));
-        return new NoteRow(
-                revisionIn(storedKey),
-                changeIn(row),
-                put.version(),
-                text,
-                new Purpose(undoes, put.lease(), value.flag()),
-                new Keys(value.bytes(), value.flag()));
+        Purpose purpose = new Purpose(undoes, put.lease(), value.flag());
+        Keys keys = new Keys(value.bytes(), value.flag());
+        return new NoteRow(revisionIn(storedKey), put.createRevision(), put.version(), text, purpose, keys);
     }
 
     /// Whether the history of its keys may still have the change.
@@ -181,23 +172,19 @@ public record NoteRow(long revision, long change, long author, Text text, Purpos
     }
 
     public static byte[] key(long revision) {
-        return head(NOTE, revision, NOTE_KEY_BYTES).array();
+        return StoredKeys.own(NOTE, revision);
     }
 
     public static byte[] partKey(long change, long revision) {
-        return head(PART, change, PART_KEY_BYTES).putLong(revision).array();
-    }
-
-    private static ByteBuffer head(byte kind, long revision, int bytes) {
-        return ByteBuffer.allocate(bytes).put(StoredKeys.SYSTEM).put(kind).putLong(revision);
+        return StoredKeys.own(PART, change, PART_KEY_BYTES).putLong(revision).array();
     }
 
     public static boolean isKey(byte[] storedKey) {
-        return storedKey.length == NOTE_KEY_BYTES && StoredKeys.isOwn(storedKey) && storedKey[1] == NOTE;
+        return StoredKeys.isOwn(storedKey, NOTE, StoredKeys.NUMBERED_BYTES);
     }
 
     public static boolean isPartKey(byte[] storedKey) {
-        return storedKey.length == PART_KEY_BYTES && StoredKeys.isOwn(storedKey) && storedKey[1] == PART;
+        return StoredKeys.isOwn(storedKey, PART, PART_KEY_BYTES);
     }
 
     /// Returns the revision from the key of either kind of row.

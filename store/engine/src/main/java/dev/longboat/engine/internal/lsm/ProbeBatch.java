@@ -83,7 +83,9 @@ final class ProbeBatch {
         try {
             for (int from = next.getAndAdd(SLICE_KEYS); from < keys.length; from = next.getAndAdd(SLICE_KEYS)) {
                 int to = Math.min(keys.length, from + SLICE_KEYS);
-                hash(from, to);
+                for (int i = from; i < to; i++) {
+                    hashes[i] = TableSearch.hash(keys[i]);
+                }
                 for (Memtable memtable : set.memtables()) {
                     search(memtable, from, to, heartbeat);
                 }
@@ -93,12 +95,6 @@ final class ProbeBatch {
             }
         } finally {
             next.set(keys.length); // After a failure, the others need not go on.
-        }
-    }
-
-    private void hash(int from, int to) {
-        for (int i = from; i < to; i++) {
-            hashes[i] = TableSearch.hash(keys[i]);
         }
     }
 

@@ -1,7 +1,9 @@
 package dev.longboat.engine.internal.lsm;
 
+import dev.longboat.api.View;
 import dev.longboat.manifest.Totals;
 import dev.longboat.rows.Reach;
+import dev.longboat.rows.VersionReader;
 
 /// The state in which a read begins: an MVCC read view. Immutable. Lifetime: holds the table set,
 /// and with it the files, until it is closed. Each `close` gives back one hold: the first, or one
@@ -22,6 +24,11 @@ public record ReadState(AppliedState owner, long revision, TableSet set, Reach r
     /// Returns the beginning of the millisecond, second, minute or hour to which it knows a time.
     public long known(long millis) {
         return TimeIndex.floor(millis, unitOf(millis));
+    }
+
+    /// Returns a reader of what a view sees in this state.
+    public VersionReader reader(View view) {
+        return new VersionReader(set, reach, revision, view);
     }
 
     @Override

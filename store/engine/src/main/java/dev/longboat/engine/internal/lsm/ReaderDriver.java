@@ -4,8 +4,8 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 
 /// Starts the store-reader threads, which read ahead. They load what the proposer will look up, and
 /// what the first reads need once the store is open. Immutable; holds no state.
@@ -20,19 +20,9 @@ public final class ReaderDriver {
     private ReaderDriver() {}
 
     public static ExecutorService start() {
-        AtomicInteger number = new AtomicInteger();
-        ThreadFactory factory = work -> {
-            Thread thread = new Thread(work, "store-reader-" + number.incrementAndGet());
-            thread.setDaemon(true);
-            return thread;
-        };
+        ThreadFactory factory =
+                Thread.ofPlatform().name("store-reader-", 1).daemon().factory();
         return new ThreadPoolExecutor(
-                COUNT,
-                COUNT,
-                0,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(WAITING_MAX),
-                factory,
-                new ThreadPoolExecutor.DiscardPolicy());
+                COUNT, COUNT, 0, TimeUnit.SECONDS, new ArrayBlockingQueue<>(WAITING_MAX), factory, new DiscardPolicy());
     }
 }

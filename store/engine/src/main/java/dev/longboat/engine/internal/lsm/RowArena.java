@@ -148,13 +148,9 @@ final class RowArena {
         byte[] otherChunk = chunk(other);
         int from = (int) one + HEAD_BYTES;
         int otherFrom = (int) other + HEAD_BYTES;
-        int byKey = Arrays.compareUnsigned(
-                chunk,
-                from,
-                from + (int) INT.get(chunk, (int) one),
-                otherChunk,
-                otherFrom,
-                otherFrom + (int) INT.get(otherChunk, (int) other));
+        int to = from + (int) INT.get(chunk, (int) one);
+        int otherTo = otherFrom + (int) INT.get(otherChunk, (int) other);
+        int byKey = Arrays.compareUnsigned(chunk, from, to, otherChunk, otherFrom, otherTo);
         return byKey != 0 ? byKey : Long.compare(revision(other), revision(one));
     }
 

@@ -79,19 +79,16 @@ public final class SecondSteps {
 
     /// Reads the last second of a store that is being opened, as far as its tables reach.
     static SecondSteps read(TableSet set, long revision, long commitTime) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> {
-                try (RowCursor rows = set.cursor()) {
-                    Optional<Change> begun = stamped(rows, TimeIndex.keyOf(commitTime), commitTime);
-                    return begun.isPresent()
-                            ? from(new Step(begun.get().at().revision(), commitTime))
-                            : stamped(rows, UNFINISHED, commitTime)
-                                    .flatMap(SecondSteps::of)
-                                    .orElseGet(() -> unknown(revision, commitTime));
-                }
-            });
-        } catch (UnreadableException _) {
-            return unknown(revision, commitTime);
+        return UnreadableException.orIfDamaged(() -> read(set, commitTime), Optional.<SecondSteps>empty())
+                .orElseGet(() -> unknown(revision, commitTime));
+    }
+
+    private static Optional<SecondSteps> read(TableSet set, long commitTime) throws IOException {
+        try (RowCursor rows = set.cursor()) {
+            Optional<Change> begun = stamped(rows, TimeIndex.keyOf(commitTime), commitTime);
+            return begun.isPresent()
+                    ? begun.map(row -> from(new Step(row.at().revision(), commitTime)))
+                    : stamped(rows, UNFINISHED, commitTime).flatMap(SecondSteps::of);
         }
     }
 

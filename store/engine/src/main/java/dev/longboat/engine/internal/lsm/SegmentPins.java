@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,8 +42,9 @@ public final class SegmentPins {
     @GuardedBy("this")
     private final Set<Range> copies = new HashSet<>();
 
+    /// The segments that are kept until the garbage collector finds an object unreachable.
     @GuardedBy("this")
-    private final Set<Reachable> reachable = new HashSet<>();
+    private final Map<Reference<?>, Set<Integer>> reachable = new HashMap<>();
 
     private final ReferenceQueue<Object> unreachable = new ReferenceQueue<>();
 
@@ -164,27 +166,14 @@ public final class SegmentPins {
         releaseUnreachable(); // No segments are retired during a merge, which may take long.
         count(results, segments);
         Object pin = new Object();
-        reachable.add(new Reachable(pin, unreachable, segments));
+        reachable.put(new PhantomReference<>(pin, unreachable), segments);
         return pin;
-    }
-
-    /// Segments that are kept until the garbage collector finds an object unreachable.
-    private static final class Reachable extends PhantomReference<Object> {
-        private final Set<Integer> segments;
-
-        Reachable(Object pin, ReferenceQueue<Object> unreachable, Set<Integer> segments) {
-            super(pin, unreachable);
-            this.segments = segments;
-        }
     }
 
     @GuardedBy("this")
     private void releaseUnreachable() {
         for (Reference<?> gone = unreachable.poll(); gone != null; gone = unreachable.poll()) {
-            if (gone instanceof Reachable pin) {
-                reachable.remove(pin);
-                uncount(results, pin.segments);
-            }
+            uncount(results, Objects.requireNonNull(reachable.remove(gone)));
         }
     }
 

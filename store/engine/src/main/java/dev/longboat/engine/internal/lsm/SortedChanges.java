@@ -14,25 +14,14 @@ final class SortedChanges {
 
     private static final Comparator<Entry> BY_KEY = (one, other) -> Arrays.compareUnsigned(one.key, other.key);
     private static final Comparator<Entry> BY_TIME =
-            Comparator.<Entry>comparingLong(entry -> entry.revision).thenComparingInt(entry -> entry.place);
+            Comparator.comparingLong(Entry::revision).thenComparingInt(Entry::place);
 
     private final long end;
     private final long heapBytes;
     private final Entry[] entries;
 
-    private static final class Entry {
-        final byte[] key;
-        final long revision;
-
-        /// The place of the key among those of its revision.
-        final int place;
-
-        Entry(byte[] key, long revision, int place) {
-            this.key = key;
-            this.revision = revision;
-            this.place = place;
-        }
-    }
+    /// @param place that of the key among those of its revision
+    private record Entry(byte[] key, long revision, int place) {}
 
     private SortedChanges(long end, long heapBytes, Entry[] entries) {
         Arrays.sort(entries, BY_KEY);

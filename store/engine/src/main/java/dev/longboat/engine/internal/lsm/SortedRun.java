@@ -25,9 +25,9 @@ public record SortedRun(long id, List<LiveTable> tables) {
         List<SortedRun> runs = new ArrayList<>();
         int from = 0;
         while (from < tables.size()) {
-            long run = tables.get(from).entry().run();
+            long run = tables.get(from).run();
             int to = from + 1;
-            while (to < tables.size() && tables.get(to).entry().run() == run) {
+            while (to < tables.size() && tables.get(to).run() == run) {
                 to++;
             }
             runs.add(new SortedRun(run, tables.subList(from, to)));
@@ -79,7 +79,7 @@ public record SortedRun(long id, List<LiveTable> tables) {
     }
 
     public long fileBytes() {
-        return tables.stream().mapToLong(table -> table.entry().fileBytes()).sum();
+        return LiveTable.bytesOf(tables);
     }
 
     public long rows() {

@@ -73,7 +73,7 @@ public final class StoredValue implements Value {
 
     @Override
     public boolean isLoaded() {
-        return bytesOf(stored) instanceof Stored.Inline;
+        return Stored.bytesOf(stored) instanceof Stored.Inline;
     }
 
     /// Returns the segments in which the bytes of the value are.
@@ -103,14 +103,14 @@ public final class StoredValue implements Value {
 
     /// Returns the same value with its bytes loaded, if they are in the cache.
     public StoredValue loadedIfCached() {
-        return bytesOf(stored) instanceof Stored.Framed framed
+        return Stored.bytesOf(stored) instanceof Stored.Framed framed
                 ? reader.cached(framed.pointer()).map(this::loaded).orElse(this)
                 : this;
     }
 
     /// Returns where the bytes are, if one read of at most this size gets them.
     public Optional<Pointer> smallRead(int bytesMax) {
-        return bytesOf(stored) instanceof Stored.Framed framed && framed.length() <= bytesMax
+        return Stored.bytesOf(stored) instanceof Stored.Framed framed && framed.length() <= bytesMax
                 ? Optional.of(framed.pointer())
                 : Optional.empty();
     }
@@ -122,11 +122,6 @@ public final class StoredValue implements Value {
         Stored.Inline inline = new Stored.Inline(bytes);
         Stored now = stored instanceof Stored.Compressed compressed ? compressed.at(inline) : inline;
         return new StoredValue(now, reader, storedKey, revision);
-    }
-
-    /// Returns where the bytes are that are stored for the value, compressed or not.
-    private static Stored bytesOf(Stored where) {
-        return where instanceof Stored.Compressed compressed ? compressed.bytes() : where;
     }
 
     @Override

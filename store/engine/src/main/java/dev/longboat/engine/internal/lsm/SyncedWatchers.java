@@ -125,16 +125,11 @@ final class SyncedWatchers {
         if (node.behind == null) {
             return node.before;
         }
-        Watcher next = first(node.behind);
-        return Node.balanced(node.before, next, without(node.behind, next));
-    }
-
-    private static Watcher first(Node node) {
-        Node first = node;
-        while (first.before != null) {
-            first = first.before;
+        Node next = node.behind;
+        while (next.before != null) {
+            next = next.before;
         }
-        return first.watcher;
+        return Node.balanced(node.before, next.watcher, without(node.behind, next.watcher));
     }
 
     /// Compares watchers by where their ranges begin, and then by their numbers.

@@ -3,6 +3,8 @@ package dev.longboat.engine.internal.lsm;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DurableDirectory;
+import dev.longboat.disk.ExhaustedException;
+import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.manifest.ManifestState;
 import dev.longboat.table.BlockCache;
 import dev.longboat.table.Table;
@@ -10,6 +12,7 @@ import dev.longboat.table.TableOptions;
 import dev.longboat.table.TableWriter;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -62,6 +65,38 @@ public final class TableFiles {
         LiveTable live = new LiveTable(entry, table, disk, pins, released);
         table.onFailure(failure -> failures.note(Table.nameOf(entry.id()), failure, live.keys()));
         return live;
+    }
+
+    /// Opens new tables. If one of them cannot be read, all are deleted, because no manifest has
+    /// named them yet.
+    public List<LiveTable> openWritten(List<ManifestState.TableEntry> entries) throws IOException {
+        List<LiveTable> written = new ArrayList<>();
+        try {
+            for (ManifestState.TableEntry entry : entries) {
+                written.add(UnreadableException.unlessDamaged(() -> open(entry)));
+            }
+            return written;
+        } catch (IOException e) {
+            for (LiveTable table : written) {
+                table.letGo();
+            }
+            for (ManifestState.TableEntry entry : entries) {
+                discard(entry.id());
+            }
+            throw e;
+        }
+    }
+
+    /// Gives up new tables because the edit that lists them has failed. If there was no room for
+    /// it, they are deleted. Otherwise their files stay, because the manifest may name them.
+    public static void giveUp(List<LiveTable> written, Exception failure) throws IOException {
+        for (LiveTable table : written) {
+            if (failure instanceof ExhaustedException) {
+                table.delete();
+            } else {
+                table.letGo();
+            }
+        }
     }
 
     /// Sets who hears of the failed reads of all tables.

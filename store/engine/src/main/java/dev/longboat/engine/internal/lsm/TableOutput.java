@@ -53,7 +53,6 @@ public final class TableOutput implements Closeable {
         this.run = run;
     }
 
-    /// The run to which the table belongs.
     public long run() {
         return run;
     }

@@ -5,11 +5,11 @@ import dev.longboat.table.BlockCache;
 import dev.longboat.table.CacheStatistics;
 import dev.longboat.table.HugePages;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /// Loads parts of the tables into memory once a store is open, so that its first reads need the
 /// disk no more often than later ones. First it loads the filters and then the indexes, from the
@@ -40,23 +40,18 @@ public final class TablePreload implements Runnable {
     @Override
     public void run() {
         HugePages.prepare(); // For all caches. Done here, so that the opening does not wait for it.
-        try {
-            TableSet set = state.hold();
-            try {
-                loadFilters(set.tables());
+        try (TableSet set = state.hold()) {
+            loadFilters(set.tables());
+            for (LiveTable each : set.tables()) {
+                each.table().loadIndex(() -> !stopped && !isHalfFull());
+                if (stopped || isHalfFull()) {
+                    return;
+                }
+            }
+            if (haveRoom(set.tables())) {
                 for (LiveTable each : set.tables()) {
-                    each.table().loadIndex(() -> !stopped && !isHalfFull());
-                    if (stopped || isHalfFull()) {
-                        return;
-                    }
+                    each.table().loadBlocks(() -> !stopped);
                 }
-                if (haveRoom(set.tables())) {
-                    for (LiveTable each : set.tables()) {
-                        each.table().loadBlocks(() -> !stopped);
-                    }
-                }
-            } finally {
-                state.release(set);
             }
         } catch (IOException | StoreException _) {
             // Damaged or closed: the next read of the table meets this too and reports it.
@@ -66,14 +61,11 @@ public final class TablePreload implements Runnable {
     /// Loads the filters of tables that nobody reads yet, and the rest if it has room beside the
     /// present tables. Older tables get the room for filters that merges have freed.
     public void loadNew(List<LiveTable> written) {
+        List<LiveTable> all = new ArrayList<>(written);
         try {
-            TableSet set = state.hold();
-            List<LiveTable> all =
-                    Stream.concat(written.stream(), set.tables().stream()).toList();
-            try {
+            try (TableSet set = state.hold()) {
+                all.addAll(set.tables());
                 loadFilters(all);
-            } finally {
-                state.release(set);
             }
             if (haveRoom(all)) {
                 for (LiveTable each : written) {

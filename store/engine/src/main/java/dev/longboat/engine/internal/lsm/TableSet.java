@@ -6,6 +6,7 @@ import dev.longboat.rows.RowSource;
 import dev.longboat.table.Interest;
 import dev.longboat.table.MergingCursor;
 import dev.longboat.table.RowCursor;
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// newest change up to that revision.
 ///
 /// Safe for concurrent use. Lifetime: the tables stay open while the set is held; see [#tryHold()].
-public final class TableSet implements RowSource {
+public final class TableSet implements RowSource, Closeable {
     private final Memtable active;
     private final List<Memtable.Sealed> sealed;
     private final List<Memtable> memtables;
@@ -37,12 +38,8 @@ public final class TableSet implements RowSource {
         this.memtables = Stream.concat(Stream.of(active), sealed.stream().map(Memtable.Sealed::rows))
                 .toList();
         this.runs = List.copyOf(runs);
-        this.flushedRevision = tables().stream()
-                .mapToLong(table -> table.entry().revisionMax())
-                .max()
-                .orElse(0);
-        active.hold();
-        this.sealed.forEach(each -> each.rows().hold());
+        this.flushedRevision = LiveTable.revisionMax(tables(), _ -> true);
+        memtables.forEach(Memtable::hold);
         this.runs.forEach(run -> run.tables().forEach(LiveTable::hold));
     }
 
@@ -77,9 +74,8 @@ public final class TableSet implements RowSource {
 
     /// Whether the set has a row that removes versions.
     public boolean hasRemovals() {
-        return active.hasRemovals()
-                || sealed.stream().anyMatch(each -> each.rows().hasRemovals())
-                || tables().stream().anyMatch(table -> table.entry().history().removals() > 0);
+        return memtables.stream().anyMatch(Memtable::hasRemovals)
+                || tables().stream().anyMatch(LiveTable::hasRemovals);
     }
 
     /// Whether it keeps tables that merges have replaced, and with them the segments of the journal
@@ -93,21 +89,18 @@ public final class TableSet implements RowSource {
     ///
     /// @return false when the set has already been released; then there is a newer one
     public boolean tryHold() {
-        int count = holders.get();
-        while (count > 0) {
+        for (int count = holders.get(); count > 0; count = holders.get()) {
             if (holders.compareAndSet(count, count + 1)) {
                 return true;
             }
-            count = holders.get();
         }
         return false;
     }
 
     public void release() throws IOException {
         if (holders.decrementAndGet() == 0) {
-            active.release();
-            for (Memtable.Sealed memtable : sealed) {
-                memtable.rows().release();
+            for (Memtable memtable : memtables) {
+                memtable.release();
             }
             for (SortedRun run : runs) {
                 for (LiveTable table : run.tables()) {
@@ -115,6 +108,12 @@ public final class TableSet implements RowSource {
                 }
             }
         }
+    }
+
+    /// Gives back one hold, like [#release()].
+    @Override
+    public void close() throws IOException {
+        release();
     }
 
     @Override
@@ -130,19 +129,14 @@ public final class TableSet implements RowSource {
     }
 
     private Optional<Change> find(Probe probe) throws IOException {
-        Change found = findInMemtables(probe);
-        for (int i = 0; i < runs.size() && found == null; i++) {
-            found = runs.get(i).find(probe);
-        }
-        return Optional.ofNullable(found);
-    }
-
-    private @Nullable Change findInMemtables(Probe probe) throws IOException {
         Change found = null;
         for (int i = 0; i < memtables.size() && found == null; i++) {
             found = memtables.get(i).find(probe);
         }
-        return found;
+        for (int i = 0; i < runs.size() && found == null; i++) {
+            found = runs.get(i).find(probe);
+        }
+        return Optional.ofNullable(found);
     }
 
     /// Does [#find] for many keys at once. It goes from run to run and not from key to key, so that

@@ -2,11 +2,11 @@ package dev.longboat.engine.internal.lsm;
 
 import dev.longboat.api.PointInTime;
 import dev.longboat.engine.internal.base.UnreadableException;
+import dev.longboat.manifest.Past;
 import dev.longboat.manifest.Totals;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.Moment;
-import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
@@ -41,8 +41,6 @@ import java.util.function.Predicate;
 /// Immutable; holds no state.
 public final class TimeIndex {
     private static final byte KIND = 't';
-    private static final int KEY_BYTES = 2 + Long.BYTES;
-    private static final Stored NOTHING = new Stored.Inline(new byte[0]);
 
     /// The milliseconds of a second.
     public static final long MILLIS = 1000;
@@ -82,9 +80,8 @@ public final class TimeIndex {
         long high = state.commitTime() / MILLIS + 1;
         while (low < high) {
             long middle = (low + high) / 2;
-            if (find(rows, state, middle * MILLIS, state.revision())
-                    .map(test::test)
-                    .orElse(true)) {
+            Optional<Mark> mark = find(rows, state, middle * MILLIS, state.revision());
+            if (mark.isEmpty() || test.test(mark.get())) {
                 high = middle;
             } else {
                 low = middle + 1;
@@ -97,21 +94,15 @@ public final class TimeIndex {
     /// damage hides it.
     public static Optional<Instant> oldest(TableSet set, AppliedState state) throws IOException {
         long oldest = Math.max(1, state.reach().horizon());
-        if (oldest >= state.revision()) {
-            return Optional.empty();
-        }
-        try {
-            return UnreadableException.unlessDamaged(() -> {
-                try (RowCursor rows = set.cursor()) {
-                    long after = firstSecond(rows, state, mark -> mark.next() > oldest + 1);
-                    return after > 0
-                            ? Optional.of(Instant.ofEpochSecond(after - 1))
-                            : first(set, state, _ -> true).map(Second::time);
-                }
-            });
-        } catch (UnreadableException _) {
-            return Optional.empty();
-        }
+        UnreadableException.Reading<Optional<Instant>> search = () -> {
+            try (RowCursor rows = set.cursor()) {
+                long after = firstSecond(rows, state, mark -> mark.next() > oldest + 1);
+                return after > 0
+                        ? Optional.of(Instant.ofEpochSecond(after - 1))
+                        : first(set, state, _ -> true).map(Second::time);
+            }
+        };
+        return oldest < state.revision() ? UnreadableException.orIfDamaged(search, Optional.empty()) : Optional.empty();
     }
 
     /// Returns the first second with a commit from that of a time on, as [#find] does.
@@ -164,22 +155,22 @@ public final class TimeIndex {
                             ? SecondSteps.of(VersionReader.changeAt(rows))
                             : Optional.of(open))
                     .filter(it -> unit == 1 && it.first() == first.revision());
+            Past past = read.owner().past();
             SecondSteps.Found found;
             if (steps.isPresent()) {
                 found = steps.get().find(first.millis(), millis, last);
             } else if (next.isEmpty() && millis >= open.last().millis()) {
                 found = new SecondSteps.Found(open.last(), last);
-            } else if (read.owner().past().committed(last) == first.revision()) {
+            } else if (past.committed(last) == first.revision()) {
                 found = new SecondSteps.Found(first, last);
             } else {
-                long committed = read.owner().past().committed(last);
-                return new PointInTime(first.revision(), committed, Instant.ofEpochMilli(first.millis()));
+                return new PointInTime(first.revision(), past.committed(last), Instant.ofEpochMilli(first.millis()));
             }
             // In the millisecond of a backup's last commit, no later change was lost yet.
             boolean isAtStep = found.step().millis() == millis
-                    && read.owner().past().restorations().stream()
+                    && past.restorations().stream()
                             .anyMatch(it -> it.resumed() == found.through() && millis < it.atMillis());
-            return exactly(isAtStep ? read.owner().past().committed(found.through()) : found.through(), millis);
+            return exactly(isAtStep ? past.committed(found.through()) : found.through(), millis);
         }
     }
 
@@ -205,7 +196,7 @@ public final class TimeIndex {
     /// @param began the newest revision that the read may see
     public static Optional<Mark> find(RowCursor rows, AppliedState state, long millis, long began) throws IOException {
         long lastMillis = state.commitTime();
-        rows.seek(key(Math.max(0, Math.floorDiv(millis, MILLIS))), Long.MAX_VALUE);
+        rows.seek(keyOf(Math.max(0, millis)), Long.MAX_VALUE);
         while (rows.valid() && isKey(rows.key()) && state.corrections().voids(rows.key(), rows.revision())) {
             if (millis(rows.key()) > lastMillis) {
                 return Optional.empty();
@@ -241,30 +232,21 @@ public final class TimeIndex {
     /// Returns a row without the steps that such a store no longer knows.
     public static Change thinned(Change row, long lastCommitTime) {
         return row instanceof Change.Put put && unitOf(row.at().stamp(), lastCommitTime) > 1
-                ? new Change.Put(put.at(), 0, put.version(), put.lease(), NOTHING)
+                ? Change.Put.own(put.at(), 0, put.version(), put.lease())
                 : row;
     }
 
     /// Returns the key of the row for the second in which a time lies.
     static byte[] keyOf(long millis) {
-        return key(Math.floorDiv(millis, MILLIS));
+        return StoredKeys.own(KIND, Math.floorDiv(millis, MILLIS));
     }
 
     /// Returns the time of a row of this index, in milliseconds since 1970.
     public static long millis(byte[] storedKey) {
-        return ByteBuffer.wrap(storedKey).getLong(KEY_BYTES - Long.BYTES) * MILLIS;
+        return ByteBuffer.wrap(storedKey).getLong(StoredKeys.NUMBERED_BYTES - Long.BYTES) * MILLIS;
     }
 
-    /// Whether a key belongs to this index.
     public static boolean isKey(byte[] storedKey) {
-        return storedKey.length == KEY_BYTES && storedKey[0] == StoredKeys.SYSTEM && storedKey[1] == KIND;
-    }
-
-    private static byte[] key(long second) {
-        return ByteBuffer.allocate(KEY_BYTES)
-                .put(StoredKeys.SYSTEM)
-                .put(KIND)
-                .putLong(second)
-                .array();
+        return StoredKeys.isOwn(storedKey, KIND, StoredKeys.NUMBERED_BYTES);
     }
 }

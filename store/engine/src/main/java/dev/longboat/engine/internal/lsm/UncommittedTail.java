@@ -12,6 +12,7 @@ import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalOptions;
 import dev.longboat.journal.Position;
 import dev.longboat.journal.SegmentChain;
+import dev.longboat.rows.Draft;
 import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.Stored;
 import dev.longboat.rows.UploadMaps;
@@ -56,16 +57,11 @@ public final class UncommittedTail {
     }
 
     private void add(PlacedEntry entry) {
-        List<DraftChunk> chunks = entry.draft().chunks();
-        for (int i = 0; i < chunks.size(); i++) {
-            DraftChunk chunk = chunks.get(i);
+        Draft draft = entry.draft();
+        for (int i = 0; i < draft.chunks().size(); i++) {
+            DraftChunk chunk = draft.chunks().get(i);
             int number = i;
-            add(
-                    FrameType.CHUNK,
-                    0,
-                    0,
-                    chunk.bytes(),
-                    to -> chunk.encode(to, entry.draft().id(), number));
+            add(FrameType.CHUNK, 0, 0, chunk.bytes(), to -> chunk.encode(to, draft.id(), number));
         }
         for (Stored.Uploaded value : entry.maps().uploads()) {
             add(FrameType.MAP, entry.term(), 0, UploadMaps.bytes(value), to -> UploadMaps.encode(to, value));

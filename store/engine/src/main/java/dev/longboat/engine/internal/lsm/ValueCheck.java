@@ -6,8 +6,8 @@ import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.ExtentMap;
 import dev.longboat.rows.Piece;
-import dev.longboat.rows.RowCodec;
 import dev.longboat.rows.Stored;
+import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -34,7 +34,6 @@ public final class ValueCheck {
     /// Is told of the rows whose values are damaged.
     @FunctionalInterface
     public interface Damage {
-        /// Called for one row.
         void of(byte[] storedKey, long revision, DamagedFileException damage);
     }
 
@@ -55,8 +54,7 @@ public final class ValueCheck {
     /// @param rows a cursor at any position; the check begins at the first row
     public void check(RowCursor rows, Damage damage) throws IOException {
         for (rows.seekFirst(); rows.valid(); rows.next()) {
-            if (RowCodec.decode(rows.revision(), rows.ordinal(), rows.stamp(), rows.payload())
-                    instanceof Change.Put put) {
+            if (VersionReader.changeAt(rows) instanceof Change.Put put) {
                 try {
                     check(put.value());
                 } catch (DamagedFileException e) {

@@ -139,10 +139,8 @@ public final class ValueReader {
             return false;
         } catch (IOException e) {
             if (!closed) {
-                failures.note(
-                        JournalFiles.nameOf(place.segment()),
-                        e,
-                        StoredKeys.shown(storedKey) + " at revision " + revision);
+                String keys = StoredKeys.shown(storedKey) + " at revision " + revision;
+                failures.note(JournalFiles.nameOf(place.segment()), e, keys);
             }
             return true;
         }
@@ -170,15 +168,12 @@ public final class ValueReader {
         if (rows == null || closed) {
             throw new StoreClosedException("the store is closed");
         }
-        TableSet set = rows.hold();
-        try {
+        try (TableSet set = rows.hold()) {
             return set.find(storedKey, revision)
                     .filter(change -> change.at().revision() == revision)
                     .flatMap(change -> change instanceof Change.Put put ? Optional.of(put.value()) : Optional.empty());
         } catch (IOException e) {
             throw Failures.ofRead(e);
-        } finally {
-            rows.release(set);
         }
     }
 
@@ -235,10 +230,7 @@ public final class ValueReader {
 
     /// Returns the bytes if they are in the cache.
     Optional<byte[]> cached(Pointer pointer) {
-        if (pointer.length() > cachedBytesMax) {
-            return Optional.empty();
-        }
-        return cache.get(owner(pointer), pointer.offset());
+        return pointer.length() > cachedBytesMax ? Optional.empty() : cache.get(owner(pointer), pointer.offset());
     }
 
     /// Returns the bytes from the cache or from disk. Bytes from disk are verified and cached.
@@ -271,10 +263,7 @@ public final class ValueReader {
     /// each value only once.
     public byte[] readOnce(Pointer pointer) throws IOException {
         Optional<byte[]> hot = cached(pointer);
-        if (hot.isPresent()) {
-            return hot.get();
-        }
-        return journal().readCached(replacements.placeOf(pointer));
+        return hot.isPresent() ? hot.get() : journal().readCached(replacements.placeOf(pointer));
     }
 
     /// Reads the bytes of many pointers at once. Bytes that are close together are read together.

@@ -3,7 +3,6 @@ package dev.longboat.engine.internal.lsm;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Effect;
 import dev.longboat.rows.Moment;
-import dev.longboat.rows.Stored;
 import dev.longboat.rows.StoredKeys;
 import dev.longboat.rows.VersionReader;
 import dev.longboat.table.RowCursor;
@@ -26,24 +25,24 @@ import java.util.Set;
 /// @param revision the newest one at that moment
 /// @param millis what the clock said then. No commit up to that revision was made later
 public record WrongStamps(long revision, long millis) {
-    private static final byte[] PREFIX = {StoredKeys.SYSTEM, 'w'};
-    private static final int KEY_BYTES = PREFIX.length + 3 * Long.BYTES;
+    private static final byte KIND = 'w';
+    private static final int REVISION_OFFSET = 2;
+    private static final int KEY_BYTES = REVISION_OFFSET + 3 * Long.BYTES;
 
     /// Returns the effect that stores or withdraws this record.
     ///
     /// @param index that of the entry with the effect
     public Effect effect(boolean holds, long index, Moment at) {
-        return new Effect(key(index), new Change.Put(at, 0, holds ? 1 : 0, 0, new Stored.Inline(new byte[0])), 0);
+        return new Effect(key(index), Change.Put.own(at, 0, holds ? 1 : 0, 0), 0);
     }
 
     /// Returns the latest time at which the records allow a revision to have been made.
     public static long latestMillisOf(long revision, TableSet set) throws IOException {
         Set<WrongStamps> holding = new HashSet<>();
         try (RowCursor rows = set.cursor()) {
-            for (rows.seek(new WrongStamps(revision, 0).key(0), Long.MAX_VALUE);
-                    rows.valid() && isKey(rows.key());
-                    rows.next()) {
-                ByteBuffer key = ByteBuffer.wrap(rows.key()).position(PREFIX.length);
+            rows.seek(new WrongStamps(revision, 0).key(0), Long.MAX_VALUE);
+            for (; rows.valid() && StoredKeys.isOwn(rows.key(), KIND, KEY_BYTES); rows.next()) {
+                ByteBuffer key = ByteBuffer.wrap(rows.key()).position(REVISION_OFFSET);
                 WrongStamps found = new WrongStamps(key.getLong(), key.getLong());
                 if (VersionReader.changeAt(rows) instanceof Change.Put put && put.version() == 1) {
                     holding.add(found);
@@ -55,14 +54,8 @@ public record WrongStamps(long revision, long millis) {
         return holding.stream().mapToLong(WrongStamps::millis).min().orElse(Long.MAX_VALUE);
     }
 
-    private static boolean isKey(byte[] storedKey) {
-        return storedKey.length == KEY_BYTES && storedKey[0] == PREFIX[0] && storedKey[1] == PREFIX[1];
-    }
-
     private byte[] key(long index) {
-        return ByteBuffer.allocate(KEY_BYTES)
-                .put(PREFIX)
-                .putLong(revision)
+        return StoredKeys.own(KIND, revision, KEY_BYTES)
                 .putLong(millis)
                 .putLong(index)
                 .array();

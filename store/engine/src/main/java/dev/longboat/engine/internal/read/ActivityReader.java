@@ -114,11 +114,8 @@ public final class ActivityReader implements AutoCloseable {
     /// Returns the first revision whose large changes are known.
     private long firstLarge() throws IOException {
         long readable = read.reach().horizon() + 1;
-        return read.reach().limitsVersions()
-                ? Math.max(
-                        readable,
-                        at(LargeChanges.knownFrom(read.totals().commitTime())).next())
-                : readable;
+        long knownFrom = LargeChanges.knownFrom(read.totals().commitTime());
+        return read.reach().limitsVersions() ? Math.max(readable, at(knownFrom).next()) : readable;
     }
 
     private boolean isAtLarge() {

@@ -31,7 +31,6 @@ public final class CatchUp {
     private final long bytesMax;
 
     /// A changed key, and a [RowCopy].
-    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     private record Found(byte[] storedKey, byte[] row) {
         int bytes() {
             return CatchUp.bytes(storedKey, row);

@@ -13,7 +13,6 @@ import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.shared.Cancellation;
-import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -111,9 +110,8 @@ public final class ChangeLog {
         long horizon = read.reach().horizon();
         for (KeyRange keys : last > horizon ? parts : List.<KeyRange>of()) {
             View view = last < read.revision() ? View.at(last) : View.NEWEST;
-            VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), view);
-            try (EventCursor events =
-                    new HistoryCursor(read.set(), reader, values, keys, horizon, new SearchBudget(Long.MAX_VALUE))) {
+            SearchBudget budget = new SearchBudget(Long.MAX_VALUE);
+            try (EventCursor events = new HistoryCursor(read.set(), read.reader(view), values, keys, horizon, budget)) {
                 while (events.next()) {
                     Cancellation.check();
                     KeyEvent event = events.current();
@@ -131,7 +129,8 @@ public final class ChangeLog {
     }
 
     private void count(KeyEvent event) throws IOException {
-        long number = numberOf(event.revision());
+        Optional<NoteRow> part = hasLongChanges ? noteOf(event.revision()) : Optional.empty();
+        long number = part.map(NoteRow::change).orElse(event.revision());
         if (query.before() > 0 && number >= query.before()) {
             return;
         } else if (number < oldest) {
@@ -142,16 +141,12 @@ public final class ChangeLog {
         tally.revision = Math.max(tally.revision, event.revision());
         tally.count(event);
         if (number != event.revision() && tally.purpose.equals(NoteRow.Purpose.NONE)) {
-            tally.purpose = noteOf(event.revision()).orElseThrow().purpose();
+            tally.purpose = part.orElseThrow().purpose();
         }
         if (newest.size() > query.limit() + 1) {
             leftOver = Math.max(leftOver, newest.pollFirstEntry().getValue().revision);
         }
         oldest = newest.size() > query.limit() ? newest.firstKey() : 0;
-    }
-
-    private long numberOf(long revision) throws IOException {
-        return hasLongChanges ? noteOf(revision).map(NoteRow::change).orElse(revision) : revision;
     }
 
     private Optional<NoteRow> noteOf(long revision) throws IOException {

@@ -49,12 +49,8 @@ public final class Differences {
     }
 
     private KeyCursor cursor(KeyRange keys, long revision) throws IOException {
-        return new RangeReader(read.owner().liveIndex(), read.set(), reader(revision), values)
+        return new RangeReader(read.owner().liveIndex(), read.set(), read.reader(View.at(revision)), values)
                 .live(keys, Order.ASCENDING, RangeCost.FREE);
-    }
-
-    private VersionReader reader(long revision) {
-        return new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision));
     }
 
     private void compare(KeyCursor befores, KeyCursor afters) throws IOException {
@@ -91,7 +87,7 @@ public final class Differences {
     }
 
     private Optional<KeyValue> at(byte[] storedKey, long revision) throws IOException {
-        VersionReader reader = reader(revision);
+        VersionReader reader = read.reader(View.at(revision));
         Optional<KeyValue> pair = reader.find(storedKey).map(put -> values.pair(storedKey, put));
         if (pair.isEmpty()) {
             reader.checkRemembered(storedKey);

@@ -123,13 +123,11 @@ public final class HistoryCursor implements EventCursor {
 
     @Override
     public KeyEvent current() {
-        KeyEvent event = current;
-        if (event == null) {
-            event = values.event(
+        if (current == null) {
+            current = values.event(
                     place(), found.orElseThrow(() -> new IllegalStateException("the cursor stands on no event")));
-            current = event;
         }
-        return event;
+        return current;
     }
 
     private byte[] place() {

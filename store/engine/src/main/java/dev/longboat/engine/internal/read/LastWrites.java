@@ -67,11 +67,9 @@ public record LastWrites(SiteKeyHistory history) {
         return history.newest(new SiteKeys(key).register(SiteKeys.Register.KEPT, site))
                 .map(register -> {
                     ByteBuffer source = content(register);
-                    return new Update(
-                            key,
-                            Update.Kind.PUT,
-                            SiteKeys.rank(source),
-                            StandardCharsets.UTF_8.decode(source).toString());
+                    Rank rank = SiteKeys.rank(source);
+                    String author = StandardCharsets.UTF_8.decode(source).toString();
+                    return new Update(key, Update.Kind.PUT, rank, author);
                 });
     }
 

@@ -66,8 +66,8 @@ public final class OriginLeases {
             return update;
         }
         ByteBuffer note = ByteBuffer.wrap(noted.get().bytes());
-        return leased(
-                update, new Operation.Grant(note.getLong(), note.getLong()), note.hasRemaining() ? note.getLong() : 0);
+        Operation.Grant lease = new Operation.Grant(note.getLong(), note.getLong());
+        return leased(update, lease, note.hasRemaining() ? note.getLong() : 0);
     }
 
     private static Update leased(Update put, Operation.Grant lease, long deadlineMs) {
@@ -98,25 +98,19 @@ public final class OriginLeases {
                 .isEmpty()) {
             return 0;
         }
-        try {
-            return UnreadableException.unlessDamaged(() -> DeadlineRows.wallMillis(set, lease));
-        } catch (UnreadableException _) { // The put is still sent, like one with a granted lease.
-            return 0;
-        }
+        // After damage, the put is still sent, like one with a granted lease.
+        return UnreadableException.orIfDamaged(() -> DeadlineRows.wallMillis(set, lease), 0L);
     }
 
     /// Returns the put of another site that a version stands for, if it has a lease there.
     public Optional<Update> elsewhere(Key key, long revision) throws IOException {
-        return leasedRow(key, revision)
-                .map(Held::update)
-                .filter(put -> put.lease().isPresent());
+        return leasedPut(key, revision).filter(put -> put.lease().isPresent());
     }
 
     /// Returns when a version ends by the lease of another site; empty if it has none. A granted
     /// lease has at most its time to live left. That of a replaced version counts as over.
     public Optional<Instant> endElsewhere(Key key, long revision, Instant now) throws IOException {
-        return leasedRow(key, revision)
-                .map(Held::update)
+        return leasedPut(key, revision)
                 .map(put -> put.lease()
                         .map(lease -> put.deadlineMs() == 0
                                 ? now.plusMillis(lease.ttlMillis())
@@ -124,8 +118,8 @@ public final class OriginLeases {
                         .orElse(ENDED));
     }
 
-    /// Returns the row that has brought a version, or the original of that row, if it has a note.
-    private Optional<Held> leasedRow(Key key, long revision) throws IOException {
+    /// Returns the put that has brought a version, or the original of that put, if it has a note.
+    private Optional<Update> leasedPut(Key key, long revision) throws IOException {
         if (!history.isSite()
                 || set.find(new SiteKeys(key).lease().stored(), revision).isEmpty()) {
             return Optional.empty();
@@ -135,6 +129,8 @@ public final class OriginLeases {
         if (original.isPresent() && noted(key, revision).isEmpty()) {
             row = history.rowOf(key, original.get());
         }
-        return row.isPresent() && noted(key, row.get().revision()).isPresent() ? row : Optional.empty();
+        return row.isPresent() && noted(key, row.get().revision()).isPresent()
+                ? row.map(Held::update)
+                : Optional.empty();
     }
 }

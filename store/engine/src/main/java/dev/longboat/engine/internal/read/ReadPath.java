@@ -198,14 +198,11 @@ public record ReadPath(
         byte[] from = after.length == 0 ? after : Arrays.copyOf(after, after.length + 1);
         try (ReadState read = begin(View.NEWEST);
                 LeaseRows.Keys keys = new LeaseRows.Keys(read.set(), read.revision(), lease, from)) {
-            VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
-            return keys.held(
-                    key -> reader.find(key.stored())
-                            .filter(put -> lease.holds(put.of(key, "")))
-                            .isPresent(),
-                    keysMax,
-                    HELD_BYTES_MAX,
-                    Integer.MAX_VALUE);
+            VersionReader reader = read.reader(View.NEWEST);
+            LeaseRows.Holding holding = key -> reader.find(key.stored())
+                    .filter(put -> lease.holds(put.of(key, "")))
+                    .isPresent();
+            return keys.held(holding, keysMax, HELD_BYTES_MAX, Integer.MAX_VALUE);
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }

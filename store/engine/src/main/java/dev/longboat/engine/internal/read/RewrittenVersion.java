@@ -117,11 +117,8 @@ public record RewrittenVersion(Rank original, Optional<Value> value) {
 
     /// Returns the update that writes this reprise.
     public Update update(Key key, long ordinal) {
-        return new Update(
-                key,
-                value.isPresent() ? Update.Kind.PUT : Update.Kind.DELETE,
-                withOrdinal(original, ordinal),
-                authorFor(original));
+        Update.Kind kind = value.isPresent() ? Update.Kind.PUT : Update.Kind.DELETE;
+        return new Update(key, kind, withOrdinal(original, ordinal), authorFor(original));
     }
 
     static String authorFor(Rank original) {

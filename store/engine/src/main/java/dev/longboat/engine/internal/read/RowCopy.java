@@ -24,7 +24,7 @@ final class RowCopy {
     ///
     /// @param change the change in that row
     static byte[] of(RowCursor row, Change change) {
-        if (change instanceof Change.Put put && !isInline(put.value())) {
+        if (change instanceof Change.Put put && !(Stored.bytesOf(put.value()) instanceof Stored.Inline)) {
             return NONE;
         }
         ByteBuffer payload = row.payload().duplicate();
@@ -33,10 +33,6 @@ final class RowCopy {
                 .putLong(row.stamp())
                 .put(payload)
                 .array();
-    }
-
-    private static boolean isInline(Stored value) {
-        return (value instanceof Stored.Compressed compressed ? compressed.bytes() : value) instanceof Stored.Inline;
     }
 
     /// Returns the change in a copy that is not [#NONE].

@@ -57,7 +57,6 @@ final class RowPlaces {
         this.rows = parts.stream().mapToLong(Part::rows).sum();
     }
 
-    /// How many rows there are.
     long rows() {
         return rows;
     }

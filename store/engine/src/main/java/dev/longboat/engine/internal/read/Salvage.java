@@ -46,7 +46,7 @@ public record Salvage(TableSet set, Listener damaged) implements RowSource {
             throw failure;
         }
         LiveTable rotten = set.tables().stream()
-                .filter(table -> Table.nameOf(table.entry().id()).equals(damage.file()))
+                .filter(table -> Table.nameOf(table.id()).equals(damage.file()))
                 .findAny()
                 .orElseThrow(() -> failure);
         damaged.passedBy(rotten, damage);

@@ -140,13 +140,11 @@ public final class ScanCursor implements SteppingCursor {
 
     @Override
     public KeyValue current() {
-        KeyValue pair = current;
-        if (pair == null) {
-            pair = values.pair(
+        if (current == null) {
+            current = values.pair(
                     place(), found.orElseThrow(() -> new IllegalStateException("the cursor stands on no key")));
-            current = pair;
         }
-        return pair;
+        return current;
     }
 
     @Override

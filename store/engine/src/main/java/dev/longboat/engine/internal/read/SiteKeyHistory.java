@@ -64,10 +64,8 @@ public final class SiteKeyHistory {
         public static Epoch of(KeyValue pair) {
             String text = pair.value().text();
             int space = text.indexOf(' ');
-            return new Epoch(
-                    text.substring(0, space),
-                    Long.parseLong(text.substring(space + 1)),
-                    pair.version().revision());
+            long number = Long.parseLong(text.substring(space + 1));
+            return new Epoch(text.substring(0, space), number, pair.version().revision());
         }
     }
 
@@ -83,7 +81,7 @@ public final class SiteKeyHistory {
 
     /// Returns the history that a read sees at a revision, or now if that is 0.
     public static SiteKeyHistory of(ReadState read, long revision, ValueReader values) {
-        VersionReader reader = new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision));
+        VersionReader reader = read.reader(View.at(revision));
         Points points = key -> reader.find(key.stored()).map(put -> values.pair(key.stored(), put));
         return new SiteKeyHistory(read.set(), read.reach(), reader, values, remembering(points));
     }
@@ -112,7 +110,6 @@ public final class SiteKeyHistory {
         return new OriginLeases(this, set, reader.began(), values);
     }
 
-    /// Whether the store is a site.
     public boolean isSite() throws IOException {
         if (present == null) {
             present = points.get(SiteKeys.SELF).map(Epoch::of).orElse(null);
@@ -171,21 +168,22 @@ public final class SiteKeyHistory {
         Optional<Update> update = SiteKeys.isFloor(key)
                 ? Optional.of(SiteKeys.owning(key).trim(value, author))
                 : SiteKeys.update(key, author);
-        if (update.filter(it -> it.kind() == Update.Kind.PUT || it.kind() == Update.Kind.DELETE)
-                .isPresent()) {
+        if (update.isEmpty()) {
+            return Optional.empty();
+        }
+        Update it = update.get();
+        if (it.kind() == Update.Kind.PUT || it.kind() == Update.Kind.DELETE) {
             values.checkAuthor(put.at()); // The author says whether it is a reprise.
         }
-        if (update.filter(it -> it.kind() == Update.Kind.ERASE).isPresent() && value.size() > 0) {
-            update = update.map(erase -> UpdateTags.purging(erase, 0));
+        if (it.kind() == Update.Kind.ERASE && value.size() > 0) {
+            it = UpdateTags.purging(it, 0);
+        } else if (it.kind() == Update.Kind.DELETE && value.size() > 0) {
+            it = new Update(it.key(), it.kind(), it.rank(), new String(value.bytes(), StandardCharsets.UTF_8));
         }
         // A delete beside the rows may have been made here, in answer to an update.
-        return update.map(it -> new Held(
-                it.kind() == Update.Kind.DELETE && value.size() > 0
-                        ? new Update(it.key(), it.kind(), it.rank(), new String(value.bytes(), StandardCharsets.UTF_8))
-                        : it,
-                Optional.of(value).filter(_ -> it.kind() == Update.Kind.PUT),
-                put.at().revision(),
-                lender(put.at()).filter(_ -> it.kind() != Update.Kind.DELETE)));
+        Optional<String> lender = it.kind() == Update.Kind.DELETE ? Optional.empty() : lender(put.at());
+        Optional<Value> content = it.kind() == Update.Kind.PUT ? Optional.of(value) : Optional.empty();
+        return Optional.of(new Held(it, content, put.at().revision(), lender));
     }
 
     /// Returns the put or delete of a program's key or a floor at a revision, unless it has been
@@ -332,10 +330,8 @@ public final class SiteKeyHistory {
 
     /// Returns the row that has a rank.
     public Optional<Held> rowOf(Key key, Rank rank) throws IOException {
-        return findRow(
-                        key,
-                        View.NEWEST.ordinalMax(rank.ordinal()),
-                        row -> !row.rank().beats(rank))
+        View upToIt = View.NEWEST.ordinalMax(rank.ordinal());
+        return findRow(key, upToIt, row -> !row.rank().beats(rank))
                 .filter(row -> row.rank().equals(rank));
     }
 
@@ -380,7 +376,7 @@ public final class SiteKeyHistory {
         List<Change> written = new ArrayList<>();
         try (RowCursor rows = set.cursor()) {
             rows.seekAtMost(key.stored(), reader.began(), ordinal, Long.MAX_VALUE);
-            for (; isAt(rows, key, ordinal); rows.next()) {
+            for (; rows.valid() && Arrays.equals(rows.key(), key.stored()) && rows.ordinal() == ordinal; rows.next()) {
                 Change row = VersionReader.changeAt(rows);
                 if (!row.at().isOfRemoval()) {
                     written.add(row);
@@ -395,10 +391,6 @@ public final class SiteKeyHistory {
         return set.find(key.stored(), Math.min(revision, reader.began()))
                 .map(Change::at)
                 .orElse(Moment.NEVER);
-    }
-
-    private static boolean isAt(RowCursor rows, Key key, long ordinal) {
-        return rows.valid() && Arrays.equals(rows.key(), key.stored()) && rows.ordinal() == ordinal;
     }
 
     /// Returns the version that one of the rows has put; empty for a delete.
@@ -486,8 +478,7 @@ public final class SiteKeyHistory {
         KeyRange later = own.shelf(SiteKeys.Shelf.ERASED, beside.rank().ordinal(), Rank.NUMBER_MAX);
         try (ScanCursor erases = keys(later, Order.ASCENDING)) {
             while (erases.next()) {
-                Rank after = inPlaceOf(
-                        SiteKeys.update(erases.key(), "").orElseThrow().rank());
+                Rank after = inPlaceOf(SiteKeys.rankOf(erases.key()));
                 if (after.beats(beside.rank())
                         && reader.find(own.beside(Update.Kind.DELETE, after).stored())
                                 .isPresent()) {
@@ -508,7 +499,7 @@ public final class SiteKeyHistory {
         try (ScanCursor erases =
                 keys(own.shelf(SiteKeys.Shelf.ERASED, row.rank().ordinal(), Rank.NUMBER_MAX), Order.DESCENDING)) {
             while (revision <= revisionMax && erases.next()) {
-                Rank rank = SiteKeys.update(erases.key(), "").orElseThrow().rank();
+                Rank rank = SiteKeys.rankOf(erases.key());
                 if (rank.beats(row.rank()) && erases.current().version().revision() > revision) {
                     last = Optional.of(rank);
                     revision = erases.current().version().revision();

@@ -140,6 +140,11 @@ public record SiteKeys(Key key) {
         return Optional.of(new Update(key, KINDS.get(rest.get()), rank, author));
     }
 
+    /// Returns the rank that a key of [#beside(Update.Kind, Rank)] names.
+    public static Rank rankOf(Key beside) {
+        return update(beside, "").orElseThrow().rank();
+    }
+
     /// Returns the ordinal that a key of [#contested] names.
     public static long ordinalOf(Key contested) {
         return ByteBuffer.wrap(contested.stored()).getLong(contested.stored().length - Long.BYTES);
@@ -281,21 +286,14 @@ public record SiteKeys(Key key) {
 
     /// Like [#mayBeSite(TableSet)], for all that has been applied.
     public static boolean mayBeSite(AppliedState state) throws IOException {
-        TableSet set = state.hold();
-        try {
+        try (TableSet set = state.hold()) {
             return mayBeSite(set);
-        } finally {
-            set.release();
         }
     }
 
     /// Whether some rows are those of a site. If damage hides this, they may be.
     public static boolean mayBeSite(TableSet rows) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> rows.find(SELF.stored(), Long.MAX_VALUE))
-                    .isPresent();
-        } catch (UnreadableException _) {
-            return true;
-        }
+        return UnreadableException.orIfDamaged(
+                () -> rows.find(SELF.stored(), Long.MAX_VALUE).isPresent(), true);
     }
 }

@@ -51,12 +51,11 @@ public final class SiteOrigins {
                 SiteKeys.learntEpoch(revision).stored(),
                 SiteKeys.learntEpoch(recorded.revision()).stored());
         try (ScanCursor learnt = history.keys(since, Order.ASCENDING)) {
-            return learnt.next()
-                    ? new Epoch(
-                            site,
-                            ByteBuffer.wrap(learnt.current().value().bytes()).getLong(),
-                            recorded.revision())
-                    : recorded;
+            if (!learnt.next()) {
+                return recorded;
+            }
+            long number = ByteBuffer.wrap(learnt.current().value().bytes()).getLong();
+            return new Epoch(site, number, recorded.revision());
         }
     }
 

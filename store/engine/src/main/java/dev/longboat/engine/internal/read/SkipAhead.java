@@ -71,11 +71,8 @@ final class SkipAhead implements AutoCloseable {
     /// Returns the first key from this one on that has an old row. If there is none in the range,
     /// returns a place after it.
     private byte[] next(byte[] key) throws IOException {
-        RowCursor rows = older;
-        if (rows == null) {
-            rows = set.cursor(interest);
-            older = rows;
-        }
+        RowCursor rows = older == null ? set.cursor(interest) : older;
+        older = rows;
         rows.seek(key, revision);
         while (isWithin(rows) && rows.revision() > revision) {
             CatchUp.skip(rows, rows.key().clone(), revision);

@@ -40,18 +40,13 @@ public record WatchPositions(ReadPath reads, UUID store) {
         if (revision < read.reach().horizon() || reads.state().corrections().hasAnyAfter(revision)) {
             return true; // Its time is no longer known.
         }
-        try {
-            return UnreadableException.unlessDamaged(() -> {
-                long latest = TimeIndex.at(read, steps, position.millis()).revisionMax();
-                return latest >= reads.state().past().committed(revision)
-                        && (!position.isExact()
-                                || TimeIndex.at(read, steps, position.millis() - 1)
-                                                .revision()
-                                        < revision);
-            });
-        } catch (UnreadableException _) {
-            return revision <= read.revision();
-        }
+        UnreadableException.Reading<Boolean> byTime = () -> {
+            long latest = TimeIndex.at(read, steps, position.millis()).revisionMax();
+            return latest >= reads.state().past().committed(revision)
+                    && (!position.isExact()
+                            || TimeIndex.at(read, steps, position.millis() - 1).revision() < revision);
+        };
+        return UnreadableException.orIfDamaged(byTime, revision <= read.revision());
     }
 
     private RevisionException refusal(WatchPosition position, String followed) {

@@ -222,15 +222,12 @@ public final class WatchReader {
     }
 
     private Optional<WatchEvent> end(byte[] storedKey, Moment at) throws IOException {
-        return request.deletes()
-                ? Optional.of(new WatchEvent.Deleted(
-                        at.revision(),
-                        Key.ofStored(storedKey),
-                        at.ordinal(),
-                        at.stamp(),
-                        values.author(at),
-                        previous(storedKey, at)))
-                : Optional.empty();
+        if (!request.deletes()) {
+            return Optional.empty();
+        }
+        Key key = Key.ofStored(storedKey);
+        return Optional.of(new WatchEvent.Deleted(
+                at.revision(), key, at.ordinal(), at.stamp(), values.author(at), previous(storedKey, at)));
     }
 
     private Optional<KeyValue> previous(byte[] storedKey, Moment at) throws IOException {

@@ -78,7 +78,7 @@ public final class WrittenKeys {
         this.read = read;
         this.revisions = undo.revisions();
         this.isWhole = !undo.skipsConflicts();
-        this.now = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
+        this.now = read.reader(View.NEWEST);
         this.rowsLeft = rowsMax;
         long before = revisions.first() - 1;
         List<KeyRange> parts = undo.keys().without(undo.leftOut());
@@ -115,18 +115,16 @@ public final class WrittenKeys {
         if (!StoredKeys.isData(storedKey) || read.reach().of(storedKey).horizon() >= revisions.first()) {
             return;
         }
-        Optional<VersionReader.Gap> gap = now.gapFrom(storedKey, newest, revisions.first());
-        if (gap.isPresent() && gap.get().first() <= revisions.last()) {
-            RevisionException refusal = RevisionException.forgotten(
-                    Key.ofStored(storedKey), revisions.first(), gap.get().oldestKept());
-            if (revisions
-                    .spanOf(gap.get().first())
-                    .or(() -> revisions.spanOf(gap.get().last()))
-                    .isPresent()) {
+        VersionReader.Gap gap =
+                now.gapFrom(storedKey, newest, revisions.first()).orElse(null);
+        if (gap != null && gap.first() <= revisions.last()) {
+            Key key = Key.ofStored(storedKey);
+            RevisionException refusal = RevisionException.forgotten(key, revisions.first(), gap.oldestKept());
+            if (revisions.spanOf(gap.first()).isPresent()
+                    || revisions.spanOf(gap.last()).isPresent()) {
                 throw refusal;
             } else if (mayBeConflict(storedKey) && !isTold(storedKey, revisions.last())) {
-                throw RevisionException.untold(
-                        Key.ofStored(storedKey), revisions.first(), gap.get().oldestKept());
+                throw RevisionException.untold(key, revisions.first(), gap.oldestKept());
             }
             doubt = Optional.of(refusal);
         }

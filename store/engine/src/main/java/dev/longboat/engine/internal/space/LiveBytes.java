@@ -41,12 +41,9 @@ public final class LiveBytes implements LongSupplier {
     }
 
     private static long sum(ManifestState state) {
-        long bytes = 0;
+        long bytes = state.tableBytes();
         for (ChainedSegment segment : state.segments()) {
             bytes += segment.isOpen() ? 0 : segment.end();
-        }
-        for (ManifestState.TableEntry table : state.tables()) {
-            bytes += table.fileBytes();
         }
         return bytes;
     }

@@ -166,14 +166,8 @@ public final class SpaceGuard {
         record Spent(String reason, long freeBytesThen, long retryNanos) implements Reserve {}
     }
 
-    private SpaceGuard(
-            Disk disk,
-            Clock clock,
-            Ballast ballast,
-            Quota quota,
-            LongSupplier mergeBytes,
-            boolean isReplica,
-            Reserve reserve) {
+    private SpaceGuard(Disk disk, Clock clock, Ballast ballast, Quota quota, LongSupplier mergeBytes, boolean isReplica)
+            throws IOException {
         this.disk = disk;
         this.clock = clock;
         this.ballast = ballast;
@@ -181,8 +175,15 @@ public final class SpaceGuard {
         this.quota = quota;
         this.mergeBytes = mergeBytes;
         this.isReplica = isReplica;
-        this.reserve = reserve;
         this.scratch = new ScratchFiles(disk, this::roomBytes);
+        if (ballast.isHeld() || ballast.bytes() == 0) {
+            reserve = new Reserve.Held();
+        } else if (disk.usableBytes() >= shares.toMakeIt()) {
+            reserve = new Reserve.Owed(clock.monotonicNanos(), RETRY_NANOS);
+        } else {
+            reserve = new Reserve.Spent(
+                    "there is no space for the ballast; a smaller one may fit", -1, clock.monotonicNanos());
+        }
     }
 
     /// Finds out whether an earlier run has left a ballast.
@@ -191,16 +192,7 @@ public final class SpaceGuard {
     public static SpaceGuard open(
             Disk disk, Clock clock, Ballast ballast, Quota quota, LongSupplier mergeBytes, boolean isReplica)
             throws IOException {
-        Reserve reserve;
-        if (ballast.isHeld() || ballast.bytes() == 0) {
-            reserve = new Reserve.Held();
-        } else if (disk.usableBytes() >= new Shares(ballast.bytes()).toMakeIt()) {
-            reserve = new Reserve.Owed(clock.monotonicNanos(), RETRY_NANOS);
-        } else {
-            reserve = new Reserve.Spent(
-                    "there is no space for the ballast; a smaller one may fit", -1, clock.monotonicNanos());
-        }
-        return new SpaceGuard(disk, clock, ballast, quota, mergeBytes, isReplica, reserve);
+        return new SpaceGuard(disk, clock, ballast, quota, mergeBytes, isReplica);
     }
 
     /// Sets what is run when the ballast could be made, and while space is pressed. It must lead to
@@ -232,8 +224,7 @@ public final class SpaceGuard {
     public Optional<StoreException> admit(Supplier<JobStep> step, long bytes) {
         if (reserve instanceof Reserve.Spent) {
             return refusal();
-        }
-        if (!quota.isExceeded()) {
+        } else if (!quota.isExceeded()) {
             return Optional.empty();
         }
         JobStep asked = step.get();

@@ -22,7 +22,6 @@ import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.Provenance;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.UploadedValue;
-import dev.longboat.engine.internal.read.TrimReach;
 import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.rows.Author;
 import dev.longboat.rows.Change;
@@ -94,12 +93,10 @@ final class Evaluation {
         this.leases = new LeaseEvaluation(view, effects, author, rights, revision, leasesMax);
     }
 
-    /// Returns who commits the transaction.
     Author author() {
         return author;
     }
 
-    /// Returns the effects so far.
     Effects effects() {
         return effects;
     }
@@ -167,11 +164,9 @@ final class Evaluation {
             }
             results.add(
                     switch (step) {
-                        case Proposer.Step.Single single -> run(single.operation());
-                        case Proposer.Step.Group group ->
-                            new OperationResult.Nested(
-                                    group.chosen().held(),
-                                    runEach(group.chosen().operations()));
+                        case Proposer.Step.Single(Operation operation) -> run(operation);
+                        case Proposer.Step.Group(boolean held, List<Proposer.Step> inner) ->
+                            new OperationResult.Nested(held, runEach(inner));
                     });
         }
         return results;
@@ -187,10 +182,7 @@ final class Evaluation {
             case Operation.Erase erase when erase.key().equals(NoteRow.ERASED) -> eraseMessage(erase.revision());
             case Operation.Erase erase -> notePurged(KeyRange.only(erase.key()), erase(erase));
             case Operation.Trim trim ->
-                forget(
-                        trim.keys(),
-                        true,
-                        key -> new TrimReach(view.history()).oldestKept(view.applied(), key, trim.keep()));
+                forget(trim.keys(), true, key -> view.trimReach().oldestKept(view.applied(), key, trim.keep()));
             case Operation.TrimBefore trim -> trimBefore(trim);
             case Operation.Grant grant -> new OperationResult.Grant(leases.grant(grant.lease(), grant.ttlMillis()));
             case Operation.Revoke revoke -> revoke(revoke);
@@ -412,10 +404,7 @@ final class Evaluation {
         if (trim.revision() >= revision) {
             throw RevisionException.future(trim.revision(), revision - 1);
         }
-        return forget(
-                trim.keys(),
-                true,
-                key -> new TrimReach(view.history()).trimmable(view.applied(), key, trim.revision()));
+        return forget(trim.keys(), true, key -> view.trimReach().trimmable(view.applied(), key, trim.revision()));
     }
 
     /// Returns the keys of a range of which a version can be seen, whether they exist or were
@@ -491,8 +480,7 @@ final class Evaluation {
         if (!changed.isEmpty()) {
             throw InvalidRequestException.duplicate(changed.firstKey());
         }
-        deferred |= view.inFlight().horizon() != 0
-                || !LiveKeys.within(range, view.inFlight().states()).isEmpty();
+        deferred |= view.inFlight().horizon() != 0 || view.inFlight().changesAny(range);
         return deferred;
     }
 
@@ -522,10 +510,8 @@ final class Evaluation {
         Optional<Key> single = range.single();
         if (single.isPresent()) {
             KeyState done = own.get(single.get());
-            return (done == null ? view.state(single.get()) : done)
-                    .live()
-                    .map(List::of)
-                    .orElse(List.of());
+            KeyState state = done == null ? view.state(single.get()) : done;
+            return state.live().map(List::of).orElse(List.of());
         }
         List<KeyValue> found = new ArrayList<>();
         try (LiveKeys keys = view.liveKeys(range, Order.ASCENDING, own.sorted())) {
@@ -568,15 +554,8 @@ final class Evaluation {
     /// @param stampMin its stamp, unless the last change has that or a later one
     Moment moment(Moment last, long ordinal, long stampMin, long removalRevision) {
         long stamp = Math.max(stampMin, last.stamp() + 1);
-        return new Moment(
-                revision,
-                effects.countOnKeys(),
-                ordinal,
-                stamp,
-                last.revision(),
-                removalRevision,
-                author.number(),
-                false);
+        int place = effects.countOnKeys();
+        return new Moment(revision, place, ordinal, stamp, last.revision(), removalRevision, author.number(), false);
     }
 
     private Stored stored(Key key, NewValue value) {

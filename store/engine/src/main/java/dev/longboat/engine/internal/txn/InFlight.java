@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.KeyRange;
 import dev.longboat.api.Lease;
 import dev.longboat.engine.internal.base.Uptime;
 import dev.longboat.engine.internal.lsm.NoteRow;
@@ -96,7 +97,6 @@ public final class InFlight implements AutoCloseable {
         this.slackMillis = uptime.resolutionMillis();
     }
 
-    /// The index that the entry will have.
     long index() {
         return index;
     }
@@ -126,7 +126,6 @@ public final class InFlight implements AutoCloseable {
         return hasRealDeadlines;
     }
 
-    /// The deadlines of the expiring leases that are granted or renewed, by the id of the lease.
     Map<Long, Long> deadlines() {
         return deadlines;
     }
@@ -164,7 +163,6 @@ public final class InFlight implements AutoCloseable {
         return transactions;
     }
 
-    /// The uploads whose values the transactions put.
     public Collection<Stored.Uploaded> uploads() {
         return uploads.values();
     }
@@ -183,7 +181,6 @@ public final class InFlight implements AutoCloseable {
         return transactions.isEmpty() && ownEffects.isEmpty() && horizon == 0;
     }
 
-    /// What the entry has that needs features.
     public EntryCodec.Extension extension() {
         return new EntryCodec.Extension(features.bits(), List.copyOf(ownEffects.values()));
     }
@@ -231,21 +228,22 @@ public final class InFlight implements AutoCloseable {
         return Optional.ofNullable(states.get(key));
     }
 
+    boolean changesAny(KeyRange range) {
+        return !LiveKeys.within(range, states()).isEmpty();
+    }
+
     NavigableMap<Key, KeyState> states() {
         return states.sorted();
     }
 
-    /// The authors that no applied entry knows, by their names.
     Map<String, Author> authors() {
         return authors;
     }
 
-    /// The leases that the transactions grant, by id. An empty value stands for a lease that ends.
     Map<Long, Optional<Lease>> leases() {
         return leases;
     }
 
-    /// How many more leases there are after the transactions than before. It may be negative.
     int leasesAdded() {
         return leasesAdded;
     }
@@ -265,12 +263,10 @@ public final class InFlight implements AutoCloseable {
         return implicit.contains(lease);
     }
 
-    /// The implicit leases that keys leave, and of which it is still open whether they hold others.
     public List<Lease> mayBeEmpty() {
         return mayBeEmpty;
     }
 
-    /// The notes that the transactions write, by their revisions.
     Map<Long, NoteRow> notes() {
         return notes;
     }
@@ -298,10 +294,7 @@ public final class InFlight implements AutoCloseable {
             features = features.union(Features.NOTES);
         }
         add(evaluation.leases());
-        evaluation
-                .uploads()
-                .values()
-                .forEach(value -> uploads.put(value.stored().upload(), value.stored()));
+        evaluation.uploads().forEach((_, value) -> uploads.put(value.stored().upload(), value.stored()));
         effectBytesMax += evaluation.effects().bytes();
     }
 

@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.txn;
 
 import dev.longboat.api.KeyValue;
+import dev.longboat.api.Lease;
 import dev.longboat.rows.Moment;
 import java.util.Optional;
 
@@ -13,5 +14,9 @@ record KeyState(Optional<KeyValue> live, Moment last) {
 
     int count() {
         return live.isPresent() ? 1 : 0;
+    }
+
+    boolean isHeldBy(Lease lease) {
+        return live.isPresent() && lease.holds(live.get().version());
     }
 }

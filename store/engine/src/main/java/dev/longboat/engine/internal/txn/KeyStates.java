@@ -43,7 +43,6 @@ final class KeyStates {
         }
     }
 
-    /// Returns the states in the order of their keys.
     NavigableMap<Key, KeyState> sorted() {
         NavigableMap<Key, KeyState> sorted =
                 states instanceof NavigableMap<Key, KeyState> already ? already : new TreeMap<>(states);

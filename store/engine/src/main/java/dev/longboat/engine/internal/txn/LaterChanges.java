@@ -9,7 +9,6 @@ import dev.longboat.engine.internal.read.WrittenKeys;
 import dev.longboat.engine.internal.shared.Cancellation;
 import dev.longboat.rows.Change;
 import dev.longboat.rows.Moment;
-import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,7 +146,7 @@ final class LaterChanges {
     /// Returns the newest put or delete of the key that is being judged, up to a revision.
     private Optional<Change> find(byte[] storedKey, long revision) throws IOException {
         return hasRemoval
-                ? new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision)).newestSeen(storedKey)
+                ? read.reader(View.at(revision)).newestSeen(storedKey)
                 : read.set().find(storedKey, revision);
     }
 

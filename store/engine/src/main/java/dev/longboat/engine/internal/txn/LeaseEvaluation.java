@@ -59,6 +59,7 @@ final class LeaseEvaluation {
     /// leases too, because a transaction changes a key only once.
     private final Map<Long, List<Key>> attached = new HashMap<>();
 
+    /// The implicit leases that the transaction has granted.
     private final List<Lease> implicit = new ArrayList<>(0);
 
     /// The deadlines of the expiring leases that the transaction has granted, by id.
@@ -90,23 +91,18 @@ final class LeaseEvaluation {
         this.at = new Moment(revision, 0, 0, view.inFlight().commitTime(), 0, 0).by(author.number());
     }
 
-    /// The leases that the transaction has granted, by id. An empty value stands for a lease that
-    /// it has ended.
     Map<Long, Optional<Lease>> changed() {
         return changed;
     }
 
-    /// How many more leases there are after the transaction than before. It may be negative.
     int added() {
         return added;
     }
 
-    /// The keys that the transaction has attached, by the id of their lease.
     Map<Long, List<Key>> attached() {
         return attached;
     }
 
-    /// The implicit leases that the transaction has granted.
     List<Lease> implicit() {
         return implicit;
     }
@@ -117,7 +113,6 @@ final class LeaseEvaluation {
         return left.keySet();
     }
 
-    /// The deadlines of the expiring leases that the transaction has granted, by id.
     Map<Long, Long> deadlines() {
         return deadlines;
     }
@@ -295,8 +290,7 @@ final class LeaseEvaluation {
             return true;
         }
         KeyState changed = own.get(key);
-        KeyState state = changed == null ? view.state(key) : changed;
-        return state.live().filter(live -> lease.holds(live.version())).isPresent();
+        return (changed == null ? view.state(key) : changed).isHeldBy(lease);
     }
 
     /// Returns the lease of a version; 0 if it has none, or if that has ended.
@@ -339,10 +333,7 @@ final class LeaseEvaluation {
 
     /// Whether the keys that a lease holds before the transaction let it use the lease.
     private boolean isShared(Lease lease) throws IOException {
-        LeaseRows.Holding held = key -> view.state(key)
-                .live()
-                .filter(live -> lease.holds(live.version()))
-                .isPresent();
+        LeaseRows.Holding held = key -> view.state(key).isHeldBy(lease);
         return rights.isSharedByKeys()
                 && view.holdsAny(lease, held)
                 && !view.holdsAny(lease, key -> !rights.mayDelete(key) && held.holds(key));
@@ -359,7 +350,7 @@ final class LeaseEvaluation {
         return find(lease).filter(found -> found.revision() <= grantedBy).orElseThrow(() -> notFound(lease));
     }
 
-    private static InvalidRequestException notFound(long lease) {
+    static InvalidRequestException notFound(long lease) {
         return new InvalidRequestException(
                 InvalidRequestException.Reason.LEASE_NOT_FOUND, "there is no lease " + lease);
     }

@@ -39,12 +39,9 @@ record MergedLeases(Evaluation evaluation, ProposalView view, SiteKeyHistory his
         if (original.isEmpty()) {
             return 0;
         }
-        Optional<Held> row = history.findRow(
-                        update.key(),
-                        View.NEWEST,
-                        it -> !RewrittenVersion.is(it)
-                                || RewrittenVersion.originalOf(it.update()).equals(original))
-                .filter(RewrittenVersion::is);
+        SiteKeyHistory.Search ends = it -> !RewrittenVersion.is(it)
+                || RewrittenVersion.originalOf(it.update()).equals(original);
+        Optional<Held> row = history.findRow(update.key(), View.NEWEST, ends).filter(RewrittenVersion::is);
         if (row.isEmpty()) {
             row = history.rowOf(update.key(), original.get());
         }

@@ -51,10 +51,10 @@ public final class NoteEvaluation {
     /// @return the number of its change
     public long add(Note note, NoteRow.Purpose purpose, NoteRow.Keys keys) throws IOException {
         Optional<NoteRow> first = note.change() > 0 ? first(note.change()) : Optional.empty();
+        NoteRow.Text text = new NoteRow.Text(note.message(), note.onBehalfOf());
         if (first.isEmpty()) {
-            NoteRow.Text text = new NoteRow.Text(note.message(), note.onBehalfOf());
-            rows.add(new NoteRow(
-                    at.revision(), note.change() == 0 ? 0 : at.revision(), at.author(), text, purpose, keys));
+            long change = note.change() == 0 ? 0 : at.revision();
+            rows.add(new NoteRow(at.revision(), change, at.author(), text, purpose, keys));
             return at.revision();
         }
         NoteRow head = first.get();
@@ -63,7 +63,6 @@ public final class NoteEvaluation {
                     InvalidRequestException.Reason.NUMBER_OUT_OF_RANGE,
                     "this author has opened no change " + note.change() + ", and so cannot continue it");
         }
-        NoteRow.Text text = new NoteRow.Text(note.message(), note.onBehalfOf());
         if (note.hasText()
                 && !head.text().equals(NoteRow.Text.NONE)
                 && !head.text().equals(text)) {

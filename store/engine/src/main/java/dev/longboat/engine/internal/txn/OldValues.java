@@ -43,15 +43,10 @@ final class OldValues {
         if (known.whole().answer(value).isPresent()) {
             return true;
         }
-        try {
-            return UnreadableException.unlessDamaged(() -> {
-                check.check(value);
-                known.whole().add(value, true);
-                return true;
-            });
-        } catch (UnreadableException _) {
-            return false;
-        }
+        return UnreadableException.succeeds(() -> {
+            check.check(value);
+            known.whole().add(value, true);
+        });
     }
 
     /// Whether a key has the value that is to come back. This seldom needs to read them.

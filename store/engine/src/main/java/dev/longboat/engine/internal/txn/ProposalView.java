@@ -12,7 +12,6 @@ import dev.longboat.api.View;
 import dev.longboat.api.internal.HeldKeys;
 import dev.longboat.engine.internal.base.UnreadableException;
 import dev.longboat.engine.internal.lsm.AppliedState;
-import dev.longboat.engine.internal.lsm.Authors;
 import dev.longboat.engine.internal.lsm.CountedRows;
 import dev.longboat.engine.internal.lsm.Leases;
 import dev.longboat.engine.internal.lsm.Provenance;
@@ -24,6 +23,7 @@ import dev.longboat.engine.internal.read.Notes;
 import dev.longboat.engine.internal.read.RangeReader;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
+import dev.longboat.engine.internal.read.TrimReach;
 import dev.longboat.engine.internal.read.UnsharedKeys;
 import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.manifest.Past;
@@ -67,9 +67,8 @@ public final class ProposalView {
     private final ValueReader values;
     private final InFlight inFlight;
     private final Reach reach;
-    private final Past past;
+    private final AppliedState state;
     private final Leases leases;
-    private final Authors authors;
     private final Revocations revocations;
 
     /// The versions that are left of keys whose newest change is a removal. Many rows may have to
@@ -97,13 +96,12 @@ public final class ProposalView {
         this.helpers = state.helpers();
         this.set = new CountedRows(set, budget);
         this.reach = state.reach();
-        this.past = state.past();
+        this.state = state;
         this.leases = state.leases();
-        this.authors = state.authors();
         this.values = values;
         this.inFlight = inFlight;
         this.newest = new VersionReader(set, reach, inFlight.baseRevision(), View.NEWEST);
-        this.base = new VersionReader(this.set, reach, inFlight.baseRevision(), View.NEWEST);
+        this.base = newest.on(this.set);
         this.ranges = new RangeReader(state.liveIndex(), set, newest, values);
     }
 
@@ -123,7 +121,7 @@ public final class ProposalView {
 
     /// What is missing from the past above the horizon.
     Past past() {
-        return past;
+        return state.past();
     }
 
     ValueReader values() {
@@ -141,15 +139,16 @@ public final class ProposalView {
         return new SiteKeyHistory(set, reach, base, values, key -> state(key).live());
     }
 
+    TrimReach trimReach() {
+        return new TrimReach(history());
+    }
+
     /// Whether this is a site whose writes of a key no other site accepts.
     boolean isReadOnly(Key key) throws IOException {
         if (readOnly == null) {
-            try {
-                readOnly = UnreadableException.unlessDamaged(
-                        () -> UnsharedKeys.of(lookUp(SiteKeys.UNSHARED).live()).readOnly());
-            } catch (UnreadableException _) { // Damage must not keep all keys from being written.
-                readOnly = RangeSet.NONE;
-            }
+            // Damage must not keep all keys from being written.
+            readOnly = UnreadableException.orIfDamaged(
+                    () -> UnsharedKeys.of(lookUp(SiteKeys.UNSHARED).live()).readOnly(), RangeSet.NONE);
         }
         return !readOnly.isEmpty() && readOnly.contains(key);
     }
@@ -219,8 +218,7 @@ public final class ProposalView {
             return known;
         }
         RowSource rows = new CountedRows(tables, budget.search());
-        Optional<Change.Put> found =
-                new VersionReader(rows, reach, inFlight.baseRevision(), View.NEWEST).find(storedKey);
+        Optional<Change.Put> found = newest.on(rows).find(storedKey);
         left.put(key, found);
         return found;
     }
@@ -261,34 +259,28 @@ public final class ProposalView {
     /// Returns the former lease of a version, if its deadline is known and lies ahead. Nothing in
     /// flight may touch that lease.
     Optional<FormerLease> formerLease(KeyVersion version) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> FormerLease.of(version.lease(), version.revision(), set))
-                    .filter(former -> former.deadlineMillis() > inFlight.realMillis());
-        } catch (UnreadableException _) {
-            return Optional.empty();
-        }
+        Optional<FormerLease> found = UnreadableException.orIfDamaged(
+                () -> FormerLease.of(version.lease(), version.revision(), set), Optional.empty());
+        return found.filter(former -> former.deadlineMillis() > inFlight.realMillis());
     }
 
     /// Whether a lease holds one of the keys that were ever attached to it, in flight or before. If
     /// damage hides this, it may, so the answer is yes.
     boolean holdsAny(Lease lease, LeaseRows.Holding holding) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> {
-                for (Key key : inFlight.attached(lease.id()).reversed()) {
-                    if (holding.holds(key)) {
-                        return true;
-                    }
+        UnreadableException.Reading<Boolean> search = () -> {
+            for (Key key : inFlight.attached(lease.id()).reversed()) {
+                if (holding.holds(key)) {
+                    return true;
                 }
-                byte[] from = revocations.next(lease.id());
-                try (LeaseRows.Keys keys = new LeaseRows.Keys(set, base.began(), lease, from)) {
-                    return revocations.damage(lease.id()).isPresent()
-                            || keys.held(holding, 0, Long.MAX_VALUE, Integer.MAX_VALUE)
-                                    .more();
-                }
-            });
-        } catch (UnreadableException _) {
-            return true;
-        }
+            }
+            byte[] from = revocations.next(lease.id());
+            try (LeaseRows.Keys keys = new LeaseRows.Keys(set, base.began(), lease, from)) {
+                return revocations.damage(lease.id()).isPresent()
+                        || keys.held(holding, 0, Long.MAX_VALUE, Integer.MAX_VALUE)
+                                .more();
+            }
+        };
+        return UnreadableException.orIfDamaged(search, true);
     }
 
     /// Whether a lease has never had more than one key, in flight or before, as far as is known.
@@ -303,7 +295,6 @@ public final class ProposalView {
         return leases.count() + inFlight.leasesAdded();
     }
 
-    /// Remembers how far the revocations of leases have come.
     Revocations revocations() {
         return revocations;
     }
@@ -341,11 +332,8 @@ public final class ProposalView {
                 throw e;
             }
             revocations.skipped(lease.id(), e);
-            TableSet rest = new TableSet(tables.active(), tables.sealed(), whole);
-            try {
+            try (TableSet rest = new TableSet(tables.active(), tables.sealed(), whole)) {
                 return search(new CountedRows(rest, budget), lease, keysMax, bytesMax);
-            } finally {
-                rest.release();
             }
         }
     }
@@ -368,8 +356,7 @@ public final class ProposalView {
     private boolean holds(Lease lease, Key key) throws IOException {
         try {
             KeyState state = UnreadableException.unlessDamaged(() -> state(key));
-            return state.live().filter(live -> lease.holds(live.version())).isPresent()
-                    && !Reversal.isLastRank(state.last());
+            return state.isHeldBy(lease) && !Reversal.isLastRank(state.last());
         } catch (UnreadableException e) {
             if (!e.isRot()) {
                 throw e; // A disk may take seconds to fail, and all writers would wait for each key.
@@ -409,7 +396,7 @@ public final class ProposalView {
 
     /// Returns the author with a name, who may be new.
     Author author(String name) {
-        return authors.find(name, inFlight.authors());
+        return state.authors().find(name, inFlight.authors());
     }
 
     /// Returns the existing keys of a range, overlaid with what a transaction has done so far.

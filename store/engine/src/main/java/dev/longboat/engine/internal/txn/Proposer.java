@@ -19,7 +19,6 @@ import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.SegmentPins;
 import dev.longboat.engine.internal.lsm.StoredValue;
 import dev.longboat.engine.internal.lsm.TransactionBudget;
-import dev.longboat.engine.internal.lsm.UploadedValue;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.shared.PurgeMark;
 import dev.longboat.engine.internal.space.JobStep;
@@ -36,7 +35,6 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -119,7 +117,7 @@ public final class Proposer {
     }
 
     private Outcome evaluate(Transaction transaction) throws IOException {
-        Chosen chosen = choose(transaction, 1);
+        Step.Group chosen = choose(transaction, 1);
         InFlight inFlight = view.inFlight();
         OptionalLong corrected = ClockCorrections.requestedBy(transaction);
         if (corrected.isPresent() && !inFlight.isEmpty()) {
@@ -145,7 +143,8 @@ public final class Proposer {
         }
         List<OperationResult> answered = transaction.keepsPrevious() ? kept(results) : results;
         if (!effects.isEmpty()) {
-            pinUploads(evaluation.uploads());
+            // The segments with uploaded values stay until the entry has been applied.
+            evaluation.uploads().forEach((key, uploaded) -> inFlight.keep(pins.pin(key, uploaded)));
             inFlight.add(evaluation);
             corrected.ifPresent(inFlight::correctTime);
         }
@@ -198,11 +197,6 @@ public final class Proposer {
                 .map(result -> result.map(found ->
                         new KeyValue(found.version(), StoredValue.of(found).pinned(pin))))
                 .toList();
-    }
-
-    /// Pins the segments with uploaded values until the entry has been applied.
-    private void pinUploads(Map<Key, UploadedValue> uploads) {
-        uploads.forEach((key, uploaded) -> view.inFlight().keep(pins.pin(key, uploaded)));
     }
 
     /// Makes a revision the oldest that can be read.
@@ -281,17 +275,15 @@ public final class Proposer {
         return effect.storedKey()[0] == Keyspace.SITES.id() || StoredKeys.isOwn(effect.storedKey());
     }
 
-    /// The side of a transaction that is taken, with the side that is taken of each nested one. All
-    /// conditions are checked before anything is done.
-    record Chosen(boolean held, List<Step> operations) {}
-
+    /// An operation, or the side that is taken of a transaction. All conditions are checked before
+    /// anything is done, also those of nested transactions.
     sealed interface Step {
         record Single(Operation operation) implements Step {}
 
-        record Group(Chosen chosen) implements Step {}
+        record Group(boolean held, List<Step> operations) implements Step {}
     }
 
-    private Chosen choose(Transaction transaction, int depth) throws IOException {
+    private Step.Group choose(Transaction transaction, int depth) throws IOException {
         if (depth > Transaction.DEPTH_MAX) {
             throw new InvalidRequestException(
                     InvalidRequestException.Reason.TRANSACTION_TOO_DEEP,
@@ -308,10 +300,10 @@ public final class Proposer {
             view.budget().step();
             steps.add(
                     operation instanceof Operation.Nested nested
-                            ? new Step.Group(choose(nested.transaction(), depth + 1))
+                            ? choose(nested.transaction(), depth + 1)
                             : new Step.Single(operation));
         }
-        return new Chosen(held, steps);
+        return new Step.Group(held, steps);
     }
 
     private boolean holds(Condition condition) throws IOException {

@@ -102,8 +102,8 @@ public final class Reversal {
         this.values = setting.values();
         this.oldValues = new OldValues(values, setting.known());
         this.oldLeases = new OldLeases(read, setting.realMillis());
-        this.now = new VersionReader(read.set(), read.reach(), read.revision(), View.NEWEST);
-        this.then = new VersionReader(read.set(), read.reach(), read.revision(), View.at(revision));
+        this.now = read.reader(View.NEWEST);
+        this.then = read.reader(View.at(revision));
         this.revision = revision;
         this.author = setting.author();
         this.sink = setting.sink();
@@ -171,8 +171,7 @@ public final class Reversal {
                 && LeaseRows.find(read.set(), lease, read.revision())
                         .filter(row -> row.createRevision() <= revision)
                         .isEmpty()) {
-            throw new InvalidRequestException(
-                    InvalidRequestException.Reason.LEASE_NOT_FOUND, "there is no lease " + lease);
+            throw LeaseEvaluation.notFound(lease);
         }
         byte[] storedKey = key.stored();
         Optional<Change.Put> live = now.find(storedKey);
@@ -299,7 +298,7 @@ public final class Reversal {
     private void goBackTo(long earlier) {
         if (earlier != revision) {
             revision = earlier;
-            then = new VersionReader(read.set(), read.reach(), read.revision(), View.at(earlier));
+            then = read.reader(View.at(earlier));
         }
     }
 
@@ -435,12 +434,9 @@ public final class Reversal {
         if (!hasRoomFor(storedKey)) {
             return;
         }
-        Change.Put again = new Change.Put(
-                following(last, last.ordinal() + 1),
-                live.map(Change.Put::createRevision).orElse(0L),
-                live.map(Change.Put::version).orElse(0L) + 1,
-                lease,
-                old.value());
+        long createRevision = live.map(Change.Put::createRevision).orElse(0L);
+        long version = live.map(Change.Put::version).orElse(0L) + 1;
+        Change again = new Change.Put(following(last, last.ordinal() + 1), createRevision, version, lease, old.value());
         sink.change(storedKey, live.isPresent() ? 0 : 1, old.at().revision(), again);
         created += live.isPresent() ? 0 : 1;
         changed += live.isPresent() ? 1 : 0;
@@ -453,12 +449,10 @@ public final class Reversal {
                 .by(author.number());
     }
 
-    /// The first key that is left for a further revision.
     public Optional<Key> next() {
         return next;
     }
 
-    /// What the keys that change have in common.
     public NoteRow.Keys changedKeys() {
         return changedKeys;
     }

@@ -45,12 +45,6 @@ final class SiteEvaluation {
     /// Null until it is needed. A transaction that merges updates treats all keys as shared.
     private @Nullable UnsharedKeys unshared;
 
-    /// Some work on the last writes.
-    @FunctionalInterface
-    private interface Tracking {
-        void run() throws IOException;
-    }
-
     SiteEvaluation(Evaluation evaluation, ProposalView view, boolean marksPurges) {
         this.marksPurges = marksPurges;
         this.evaluation = evaluation;
@@ -61,13 +55,12 @@ final class SiteEvaluation {
     }
 
     /// Does some work on the last writes, if this epoch keeps them.
-    private void track(Tracking work) throws IOException {
+    private void track(UnreadableException.Action work) throws IOException {
         try {
-            var _ = UnreadableException.unlessDamaged(() -> {
+            UnreadableException.runUnlessDamaged(() -> {
                 if (history.tracksAt(Long.MAX_VALUE)) {
                     work.run();
                 }
-                return true;
             });
         } catch (UnreadableException e) { // A damaged version must not keep its key from being written.
             if (!e.isRot()) {
@@ -205,15 +198,10 @@ final class SiteEvaluation {
 
     /// Keeps a reprise beside its key, until `RemovalCleanup` writes a better one.
     private boolean keepAside(Operation.Merge merge, Moment last) throws IOException {
-        Update update = merge.update();
-        SiteKeys keys = new SiteKeys(merge.key());
-        if (update.kind() == Update.Kind.PUT
-                && mayHaveRival(merge.key(), update.rank().ordinal())) {
-            note(keys.contested(update.rank().ordinal()));
-        }
-        catchUpWith(merge.key(), update.rank(), last);
+        noteRival(merge.update());
+        catchUpWith(merge.key(), merge.update().rank(), last);
         keepBeside(merge);
-        keep(keys.untidy(), NOTHING);
+        keep(new SiteKeys(merge.key()).untidy(), NOTHING);
         return true;
     }
 
@@ -300,13 +288,10 @@ final class SiteEvaluation {
         if (!mayWin && history.hasForgottenUpTo(key, rank.ordinal())) {
             return false; // It is older than all that this site keeps of the key.
         }
-        SiteKeys keys = new SiteKeys(key);
-        if (merge.update().kind() == Update.Kind.PUT && mayHaveRival(key, rank.ordinal())) {
-            note(keys.contested(rank.ordinal()));
-        }
+        noteRival(merge.update());
         keepBeside(merge);
         if (mayWin) {
-            keep(keys.untidy(), NOTHING);
+            keep(new SiteKeys(key).untidy(), NOTHING);
         }
         return true;
     }
@@ -319,10 +304,14 @@ final class SiteEvaluation {
                 update.kind() == Update.Kind.PUT ? merge.value() : NOTHING);
     }
 
-    /// `Conflicts` finds out whether the rival is still there.
-    private boolean mayHaveRival(Key key, long ordinal) throws IOException {
-        KeyRange rivals = new SiteKeys(key).shelf(SiteKeys.Shelf.VERSIONS, ordinal, ordinal);
-        return history.hasWrittenPut(key, ordinal) || history.hasRows(rivals) || isInFlight(rivals);
+    /// Notes that a put may have a rival. `Conflicts` finds out whether that is still there.
+    private void noteRival(Update update) throws IOException {
+        SiteKeys keys = new SiteKeys(update.key());
+        long ordinal = update.rank().ordinal();
+        KeyRange rivals = keys.shelf(SiteKeys.Shelf.VERSIONS, ordinal, ordinal);
+        if (update.kind() == Update.Kind.PUT && (history.hasWrittenPut(update.key(), ordinal) || hasRows(rivals))) {
+            note(keys.contested(ordinal));
+        }
     }
 
     private boolean mergeErase(Key key, Rank rank, Moment last) throws IOException {
@@ -543,13 +532,13 @@ final class SiteEvaluation {
     }
 
     private void tidyIfAny(SiteKeys keys, KeyRange range) throws IOException {
-        if (history.hasRows(range) || isInFlight(range)) {
+        if (hasRows(range)) {
             keep(keys.untidy(), NOTHING);
         }
     }
 
-    private boolean isInFlight(KeyRange range) {
-        return !LiveKeys.within(range, view.inFlight().states()).isEmpty();
+    private boolean hasRows(KeyRange range) throws IOException {
+        return history.hasRows(range) || view.inFlight().changesAny(range);
     }
 
     /// Puts one of the [SiteKeys] with an empty value, unless it exists.

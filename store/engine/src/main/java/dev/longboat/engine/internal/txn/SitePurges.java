@@ -25,7 +25,6 @@ record SitePurges(ProposalView view, SiteKeyHistory history) {
     /// So many erases below a new floor are looked at. More count as a purge.
     private static final int ERASES_MAX = 64;
 
-    /// Returns the value for the note of an erase.
     NewValue eraseValue(boolean isPurge) {
         return isPurge || !mayTag() ? SiteEvaluation.NOTHING : EVERYDAY;
     }
@@ -59,16 +58,13 @@ record SitePurges(ProposalView view, SiteKeyHistory history) {
     /// Returns the highest of some ordinals at which an erase has asked for a vacuum; 0 for none.
     private long highestErased(Key key, long first, long last) throws IOException {
         KeyRange notes = new SiteKeys(key).shelf(SiteKeys.Shelf.ERASED, first, last);
-        if (!LiveKeys.within(notes, view.inFlight().states()).isEmpty()) {
+        if (view.inFlight().changesAny(notes)) {
             return last;
         }
         try (ScanCursor erases = history.keys(notes, Order.DESCENDING)) {
             for (int count = 0; erases.next(); count++) {
                 if (count == ERASES_MAX || erases.current().value().size() == 0) {
-                    return SiteKeys.update(erases.key(), "")
-                            .orElseThrow()
-                            .rank()
-                            .ordinal();
+                    return SiteKeys.rankOf(erases.key()).ordinal();
                 }
             }
         }

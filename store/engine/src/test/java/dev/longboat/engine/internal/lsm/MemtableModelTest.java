@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -67,7 +68,7 @@ final class MemtableModelTest {
             for (int i = 0; i < 1000; i++) {
                 Place place = new Place(key(random), random.nextInt(2 * revisions));
                 Place first = model.ceilingKey(place);
-                assertThat(memtable.find(place.key(), place.revision())
+                assertThat(find(place.key(), place.revision())
                                 .map(change -> change.at().revision())
                                 .orElse(0L))
                         .isEqualTo(first != null && Arrays.equals(first.key(), place.key()) ? first.revision() : 0);
@@ -87,7 +88,7 @@ final class MemtableModelTest {
         memtable.add(numbered(2), put(1, 4));
 
         assertThat(memtable.count()).isEqualTo(2);
-        assertThat(memtable.find(numbered(2), 1).map(RowCodec::encode)).contains(RowCodec.encode(put(1, 1)));
+        assertThat(find(numbered(2), 1).map(RowCodec::encode)).contains(RowCodec.encode(put(1, 1)));
     }
 
     @Test
@@ -97,10 +98,9 @@ final class MemtableModelTest {
         }
 
         for (long revision = 300; revision >= 2; revision--) {
-            assertThat(memtable.find(numbered(1), revision).map(RowCodec::encode))
-                    .contains(RowCodec.encode(put(revision, 1)));
+            assertThat(find(numbered(1), revision).map(RowCodec::encode)).contains(RowCodec.encode(put(revision, 1)));
         }
-        assertThat(memtable.find(numbered(1), 1)).isEmpty();
+        assertThat(find(numbered(1), 1)).isEmpty();
     }
 
     @Test
@@ -147,7 +147,7 @@ final class MemtableModelTest {
                 int revision = published.get();
                 if (revision > 0) {
                     byte[] key = numbered(Integer.reverse(revision));
-                    assertThat(memtable.find(key, revision)).isPresent();
+                    assertThat(find(key, revision)).isPresent();
                     rows.seek(key, revision);
                     assertThat(rows.key()).isEqualTo(key);
                 }
@@ -183,5 +183,9 @@ final class MemtableModelTest {
         byte[] value = new byte[valueBytes];
         Arrays.fill(value, (byte) revision);
         return new Change.Put(new Moment(revision, 0, revision, revision, 0, 0), 1, 1, 0, new Stored.Inline(value));
+    }
+
+    private Optional<Change> find(byte[] storedKey, long revision) throws IOException {
+        return Optional.ofNullable(memtable.find(new Probe(storedKey, revision, true)));
     }
 }

@@ -20,7 +20,8 @@ final class MemtableTest {
     }
 
     private Optional<Long> find(String key, long revision) throws IOException {
-        return memtable.find(bytes(key), revision).map(change -> change.at().revision());
+        return Optional.ofNullable(memtable.find(new Probe(bytes(key), revision, true)))
+                .map(change -> change.at().revision());
     }
 
     private static byte[] bytes(String key) {
