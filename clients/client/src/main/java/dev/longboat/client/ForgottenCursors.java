@@ -18,20 +18,16 @@ final class ForgottenCursors {
     private static final int IDLE_MIN = 12;
     private static final System.Logger LOG = System.getLogger(ForgottenCursors.class.getName());
     private static final Cleaner CLEANER = Cleaner.create();
-    private static final Map<StreamDriver<?>, Reference<Cursor>> OPEN = new ConcurrentHashMap<>();
+    private static final Map<StreamDriver<?>, Reference<?>> OPEN = new ConcurrentHashMap<>();
     private static final AtomicInteger IDLE_MAX = new AtomicInteger(IDLE_MIN);
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
-
-    /// What a program reads a range or a value from.
-    interface Cursor {
-        /// Whether no thread waits for the server in it. May be called from any thread.
-        boolean isIdle();
-    }
 
     private ForgottenCursors() {}
 
     /// Lets a stream end when its cursor is unreachable, and returns the stream.
-    static <A> StreamDriver<A> tie(Cursor cursor, StreamDriver<A> stream) {
+    ///
+    /// @param cursor what a program reads a range or a value from
+    static <A> StreamDriver<A> tie(Object cursor, StreamDriver<A> stream) {
         collectIfMany();
         OPEN.put(stream, new WeakReference<>(cursor));
         Cleaner.Cleanable cleanable = CLEANER.register(cursor, () -> abandon(stream));
@@ -64,10 +60,7 @@ final class ForgottenCursors {
     }
 
     private static long idle() {
-        return OPEN.values().stream()
-                .map(Reference::get)
-                .filter(cursor -> cursor == null || cursor.isIdle())
-                .count();
+        return OPEN.keySet().stream().filter(StreamDriver::isIdle).count();
     }
 
     private static void abandon(StreamDriver<?> stream) {

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// One that is neither closed nor read to its end holds megabytes of native memory until a garbage
 /// collection, which a dozen such cursors bring about.
-final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
+final class ServerCursor implements RangeCursor {
     private final CallDriver calls;
     private final RangeQuery query;
     private StreamDriver<RangeChunk> answers;
@@ -42,7 +42,6 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
     /// Whether the call only asks if there are more pairs beyond the limit.
     private boolean probing;
 
-    private volatile boolean isWaiting;
     private int attempt = 1;
     private Deadline patience;
 
@@ -65,11 +64,6 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
 
     private StreamDriver<RangeChunk> open(RangeQuery part) {
         return ForgottenCursors.tie(this, calls.stream(LongboatGrpc.getRangeMethod(), WireEncoder.range(part)));
-    }
-
-    @Override
-    public boolean isIdle() {
-        return !isWaiting;
     }
 
     /// Returns whether there is another pair. Waits until this is known.
@@ -130,7 +124,6 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
     }
 
     private RangeChunk read() {
-        isWaiting = true;
         try {
             RangeChunk chunk = answers.read(calls, calls.idleMs(), "the range", "reading a range");
             if (chunk == null) {
@@ -138,7 +131,6 @@ final class ServerCursor implements RangeCursor, ForgottenCursors.Cursor {
             }
             return chunk;
         } finally {
-            isWaiting = false;
             Reference.reachabilityFence(this);
         }
     }

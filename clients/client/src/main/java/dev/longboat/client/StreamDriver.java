@@ -9,7 +9,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +20,7 @@ final class StreamDriver<A> {
     private final BlockingClientCall<?, A> call;
 
     /// gRPC allows one reader at a time.
-    private final Lock reading = new ReentrantLock();
+    private final ReentrantLock reading = new ReentrantLock();
 
     private final AtomicBoolean isAbandoned = new AtomicBoolean();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
@@ -78,6 +77,11 @@ final class StreamDriver<A> {
             finish();
             throw e;
         }
+    }
+
+    /// Whether no thread waits for the server in this stream.
+    boolean isIdle() {
+        return !reading.isLocked();
     }
 
     /// Notes that the last answer has been read.

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// Streams one value from the server, chunk by chunk, as fast as it is read. If the connection
 /// breaks, it asks for the same version again and skips the bytes that it has passed on. If the
 /// version was removed meanwhile, the download fails. Confined to one thread at a time.
-final class ValueDownload extends InputStream implements ForgottenCursors.Cursor {
+final class ValueDownload extends InputStream {
     private final CallDriver calls;
     private final Key key;
 
@@ -43,7 +43,6 @@ final class ValueDownload extends InputStream implements ForgottenCursors.Cursor
     private boolean hasEnded;
     private boolean isClosed;
     private boolean isLent;
-    private volatile boolean isWaiting;
 
     /// Reads whichever version a view sees.
     ValueDownload(CallDriver calls, Key key, View view) {
@@ -68,11 +67,6 @@ final class ValueDownload extends InputStream implements ForgottenCursors.Cursor
     ValueDownload from(long offset) {
         taken = offset;
         return this;
-    }
-
-    @Override
-    public boolean isIdle() {
-        return !isWaiting;
     }
 
     /// Writes the value to a sink. Returns empty if there is none.
@@ -207,11 +201,9 @@ final class ValueDownload extends InputStream implements ForgottenCursors.Cursor
     }
 
     private @Nullable GetStreamResponse next(StreamDriver<GetStreamResponse> stream) {
-        isWaiting = true;
         try {
             return stream.read(calls, calls.idleMs(), "the value", "reading a value");
         } finally {
-            isWaiting = false;
             Reference.reachabilityFence(this);
         }
     }
