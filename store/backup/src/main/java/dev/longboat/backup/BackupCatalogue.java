@@ -7,9 +7,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,7 +50,6 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
     private static final String NAME_OF_FILE = "((?:journal/|tables/|manifest/)?[A-Za-z0-9.]+)";
     private static final Pattern FILE = Pattern.compile("file " + NAME_OF_FILE + " ([0-9]{1,18}) ([0-9a-f]{8})\n");
     private static final Pattern DAMAGED = Pattern.compile("damaged " + NAME_OF_FILE + "\n");
-    static final int SUM_LINE_CHARS = "crc32c 00000000\n".length();
 
     public BackupCatalogue {
         files = List.copyOf(files);
@@ -72,10 +72,10 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
         text.append("taken ").append(Instant.ofEpochMilli(takenMillis)).append('\n');
         for (HeldFile file : files) {
             text.append("file ").append(file.name()).append(' ').append(file.bytes());
-            text.append(' ').append(hex(file.crc32c())).append('\n');
+            text.append(' ').append(HexFormat.of().toHexDigits(file.crc32c())).append('\n');
         }
         damaged.forEach(name -> text.append("damaged ").append(name).append('\n'));
-        return text.append(SealedText.seal(text.toString())).toString().getBytes(StandardCharsets.ISO_8859_1);
+        return SealedText.of(text.toString());
     }
 
     /// Decodes a catalogue.
@@ -86,14 +86,11 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
     /// @hidden
     public static BackupCatalogue decode(String place, byte[] bytes) throws IOException {
         String text = new String(bytes, StandardCharsets.ISO_8859_1);
-        String body = text.substring(0, Math.max(0, text.length() - SUM_LINE_CHARS));
-        if (!text.substring(body.length()).equals(SealedText.seal(body))) {
-            if (!text.startsWith(TITLE)) {
-                throw new ForeignFormatException(place + " is not the catalogue of a Longboat backup");
-            }
+        Optional<String> body = SealedText.bodyOf(bytes);
+        if (body.isEmpty() && text.startsWith(TITLE)) {
             throw new DamagedFileException(place, 0, "its last line is not the checksum of the lines before");
         }
-        Matcher version = VERSION.matcher(body);
+        Matcher version = VERSION.matcher(body.orElse(""));
         if (!version.lookingAt()) {
             throw new ForeignFormatException(place + " is not the catalogue of a Longboat backup");
         }
@@ -101,57 +98,32 @@ public record BackupCatalogue(UUID store, long revision, long takenMillis, List<
             throw new ForeignFormatException(place + ": backup format " + version.group(1) + ", this build reads "
                     + FORMAT_VERSION + "; restore it with the build that wrote it");
         }
-        BackupCatalogue catalogue = fields(place, body.substring(version.end()));
-        if (!new String(catalogue.encode(), StandardCharsets.ISO_8859_1).equals(text)) {
-            throw notSpelt(place);
-        }
-        return catalogue;
+        return fields(place, body.orElseThrow().substring(version.end()))
+                .filter(catalogue -> !catalogue.files.isEmpty() && Arrays.equals(catalogue.encode(), bytes))
+                .orElseThrow(() -> new DamagedFileException(place, 0, "it is not spelt as a catalogue is"));
     }
 
-    private static BackupCatalogue fields(String place, String text) throws DamagedFileException {
+    /// Picks out the lines that make sense. The caller finds any others by encoding the result. A
+    /// single expression for all lines would need a stack as deep as the number of files.
+    private static Optional<BackupCatalogue> fields(String place, String text) throws DamagedFileException {
         Matcher head = HEAD.matcher(text);
         if (!head.lookingAt()) {
-            throw notSpelt(place);
+            return Optional.empty();
         }
+        List<HeldFile> files = FILE.matcher(text)
+                .results()
+                .map(line -> new HeldFile(
+                        line.group(1), Long.parseLong(line.group(2)), HexFormat.fromHexDigits(line.group(3))))
+                .toList();
         try {
-            return new BackupCatalogue(
+            return Optional.of(new BackupCatalogue(
                     UUID.fromString(head.group(1)),
                     Long.parseLong(head.group(2)),
                     Instant.parse(head.group(3)).toEpochMilli(),
-                    files(place, text, head.end()),
-                    DAMAGED.matcher(text).results().map(line -> line.group(1)).toList());
+                    files,
+                    DAMAGED.matcher(text).results().map(line -> line.group(1)).toList()));
         } catch (DateTimeException | ArithmeticException | IllegalArgumentException e) {
             throw new DamagedFileException(place, 0, String.valueOf(e.getMessage()));
         }
-    }
-
-    /// Parses the lines that list files, one line at a time. A single expression for all of them
-    /// would need a stack as deep as the number of files.
-    private static List<HeldFile> files(String place, String text, int from) throws DamagedFileException {
-        List<HeldFile> files = new ArrayList<>();
-        Matcher file = FILE.matcher(text);
-        Matcher damaged = DAMAGED.matcher(text);
-        for (int at = from; at < text.length(); at = file.end()) {
-            if (damaged.region(at, text.length()).lookingAt()) {
-                break; // These lines come last, which the caller checks.
-            }
-            if (!file.region(at, text.length()).lookingAt()) {
-                throw notSpelt(place);
-            }
-            files.add(
-                    new HeldFile(file.group(1), Long.parseLong(file.group(2)), HexFormat.fromHexDigits(file.group(3))));
-        }
-        if (files.isEmpty()) {
-            throw notSpelt(place);
-        }
-        return files;
-    }
-
-    private static DamagedFileException notSpelt(String place) {
-        return new DamagedFileException(place, 0, "it is not spelt as a catalogue is");
-    }
-
-    private static String hex(int number) {
-        return HexFormat.of().toHexDigits(number);
     }
 }

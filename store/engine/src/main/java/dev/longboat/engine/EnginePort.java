@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 record EnginePort(Store store, Transactor transactor) implements StorePort {
     @Override
     public Backend backend(long revision) {
-        return new Pinned(store, View.at(revision));
+        return new Pinned(View.at(revision));
     }
 
     @Override
@@ -41,13 +41,11 @@ record EnginePort(Store store, Transactor transactor) implements StorePort {
     }
 
     /// Reads from a snapshot. Confined to one thread.
-    private static final class Pinned implements Backend {
-        private final Store store;
+    private final class Pinned implements Backend {
         private final View view;
         private @Nullable Snapshot pinned;
 
-        Pinned(Store store, View view) {
-            this.store = store;
+        Pinned(View view) {
             this.view = view;
         }
 

@@ -36,16 +36,18 @@ final class Rewind {
     private final Store store;
     private final long revision;
     private final boolean hasDamage;
-    private final boolean skipsPurged;
+    private final Optional<List<Key>> skipped;
     private final Consumer<String> progress;
     private long leftOut;
 
-    private Rewind(Store store, long revision, boolean hasDamage, boolean skipsPurged, Consumer<String> progress) {
-        this.skipsPurged = skipsPurged;
-        this.progress = progress;
-        this.hasDamage = hasDamage;
+    /// @param hasDamage whether files of the store are known to be damaged
+    /// @param skipped the prefixes whose keys stay as they are. If present, purged keys stay too
+    Rewind(Store store, long revision, boolean hasDamage, Optional<List<Key>> skipped, Consumer<String> progress) {
         this.store = store;
         this.revision = revision;
+        this.hasDamage = hasDamage;
+        this.skipped = skipped;
+        this.progress = progress;
     }
 
     /// Returns the revision that a store had at a time.
@@ -67,28 +69,24 @@ final class Rewind {
         }
     }
 
-    /// Makes the keys what they were at a revision.
+    /// Makes the keys what they were at the revision.
     ///
-    /// @param hasDamage whether files of the store are known to be damaged
-    /// @param skipped the prefixes whose keys stay as they are. If present, purged keys stay too
     /// @return how many keys are missing because their lease has ended
     /// @throws BackupException when the version that a key had then is forgotten or damaged
-    static long to(
-            Store store, long revision, boolean hasDamage, Optional<List<Key>> skipped, Consumer<String> progress) {
-        Rewind rewind = new Rewind(store, revision, hasDamage, skipped.isPresent(), progress);
+    long run() {
         try {
             long ranges = 0;
             for (KeyRange part : KeyRange.all().without(skipped.orElse(List.of()))) {
                 for (KeyRange rest = part; !rest.isEmpty(); ) {
-                    KeyRange range = rewind.firstPartOf(rest);
-                    rewind.bringBack(range);
+                    KeyRange range = firstPartOf(rest);
+                    bringBack(range);
                     rest = KeyRange.ofStored(range.storedTo(), rest.storedTo());
                     if (++ranges % RANGES_PER_PROGRESS == 0) {
                         progress.accept("brought back about " + ranges * RANGE_KEYS_MAX + " keys");
                     }
                 }
             }
-            return rewind.leftOut;
+            return leftOut;
         } catch (RevisionException e) {
             throw new BackupException(
                     "the backup no longer has all keys of that moment: " + e.getMessage(),
@@ -135,14 +133,12 @@ final class Rewind {
                     .limit(KEYS_NAMED_MAX)
                     .map(key -> key.key().toString())
                     .collect(Collectors.joining(", ", " (" + left.lost() + " in all): ", ""));
-            if (hasDamage || !skipsPurged) {
-                throw new BackupException(
+            if (hasDamage || skipped.isEmpty()) {
+                String cause =
                         "the backup cannot tell what some keys were at that moment, because they have been purged or"
-                                + " forgotten since"
-                                + (hasDamage
-                                        ? ", or are damaged" + keys
-                                        : keys + ". --skip-forgotten leaves them as the backup has them"),
-                        new MomentLostException(revision));
+                                + " forgotten since" + (hasDamage ? ", or are damaged" : "");
+                String hint = hasDamage ? "" : ". --skip-forgotten leaves them as the backup has them";
+                throw new BackupException(cause + keys + hint, new MomentLostException(revision));
             }
             progress.accept("purged or forgotten keys stay as the backup has them" + keys);
         }

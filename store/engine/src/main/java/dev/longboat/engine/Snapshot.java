@@ -330,7 +330,7 @@ public final class Snapshot implements AutoCloseable {
     /// @hidden
     public EventCursor events(KeyRange range, long after, SearchBudget budget) {
         checkServed(range);
-        return events(() -> new HistoryCursor(set, reader, values, range, Math.max(0, after), budget));
+        return new HeldEvents(held(() -> new HistoryCursor(set, reader, values, range, Math.max(0, after), budget)));
     }
 
     /// Returns a cursor like [#keys] in ascending order that may stop before its end. It tells each
@@ -339,11 +339,7 @@ public final class Snapshot implements AutoCloseable {
     /// @hidden
     public EventCursor living(KeyRange range, SearchBudget budget) {
         checkServed(range);
-        return events(() -> new KnownKeys(ranges().live(range, Order.ASCENDING, RangeCost.FREE), budget));
-    }
-
-    private EventCursor events(Opening<EventCursor> opening) {
-        return new HeldEvents(held(opening));
+        return new HeldEvents(held(() -> new KnownKeys(ranges().live(range, Order.ASCENDING, RangeCost.FREE), budget)));
     }
 
     /// Returns some of the events that [#events] would tell, if there are too many to read. This

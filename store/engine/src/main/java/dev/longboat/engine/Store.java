@@ -277,7 +277,7 @@ public final class Store extends StoreAdministration {
 
     @Override
     protected SweptBatch sweepBatch(KeyRange range, Sweep sweep, Note note) {
-        return Sweeping.sweepFirst(this, range, sweep, note);
+        return new Sweeping(this, range, sweep).run(note);
     }
 
     /// Sweeps the first keys of a range in one transaction, and tells what is left of the range.
@@ -290,7 +290,7 @@ public final class Store extends StoreAdministration {
     public CompletableFuture<SweptBatch> sweepBatchAsync(
             KeyRange range, Sweep sweep, int keysMax, Caller caller, String author, Note note, LongConsumer holding) {
         core.beginAlone("a write that returns a future");
-        return Sweeping.sweep(this, range, sweep, keysMax, note, batch -> {
+        return new Sweeping(this, range, sweep).begin(keysMax, note, batch -> {
             TransactionSize size = TransactionSize.of(batch);
             holding.accept(size.heapBytes() + range.heapBytes());
             return intake.commitAsync(batch.by(author), size, caller, new Copies(caller));
@@ -302,7 +302,7 @@ public final class Store extends StoreAdministration {
     /// @hidden
     public SweptBatch foreseeBatch(KeyRange range, Sweep sweep, int keysMax) {
         core.beginAlone("a preview");
-        return Sweeping.foresee(this, range, sweep, keysMax);
+        return new Sweeping(this, range, sweep).foresee(keysMax);
     }
 
     @Override

@@ -59,7 +59,7 @@ abstract sealed class StoreAdministration extends AbstractStore permits Store {
     public void configure(StoreSettings settings) {
         core().beginAlone("a change of the settings");
         compressor.check(settings);
-        parts.leader().perform(new Request.Configure(settings), core());
+        core().perform(new Request.Configure(settings));
     }
 
     /// Makes `revision` the oldest revision that can be read. Of each key, this forgets everything

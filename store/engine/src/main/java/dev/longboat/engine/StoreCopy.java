@@ -1,6 +1,7 @@
 package dev.longboat.engine;
 
 import dev.longboat.api.Finding;
+import dev.longboat.api.internal.StoreReport;
 import dev.longboat.backup.internal.StagedDirectory;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
@@ -130,7 +131,10 @@ final class StoreCopy {
     /// @param note if present, the store becomes a replica whose last entry is this note of term 1
     /// @param revisionBump how far the revision moves on; empty for as far as after a restore
     Recovered detach(Optional<String> note, OptionalLong revisionBump) throws IOException {
-        UUID id = renewIdentity();
+        Identity old = DataDirectory.identityOn(disk)
+                .orElseThrow(() -> new DamagedFileException(DataDirectory.IDENTITY, 0, "the file is missing"));
+        DataDirectory.settle(disk, ports.renewed(old));
+        UUID id = old.store();
         StoreOpening.upgrade(id, ports, StoreRestore.OPTIONS, progress);
         rewriteManifest(id, state -> state.without(ManifestState.REPLICATED));
         long committedRevision;
@@ -151,7 +155,7 @@ final class StoreCopy {
             }
             manifest.require(features);
         }
-        List<Finding> damage = damage();
+        List<Finding> damage = damageOn(reporting(disk, "verified"));
         List<String> files = damage.stream().map(Finding::file).distinct().toList();
         if (note.isPresent()) {
             DamageFile.write(disk, files);
@@ -167,13 +171,6 @@ final class StoreCopy {
                 reached.index(),
                 reached.note(),
                 damage);
-    }
-
-    private UUID renewIdentity() throws IOException {
-        Identity old = DataDirectory.identityOn(disk)
-                .orElseThrow(() -> new DamagedFileException(DataDirectory.IDENTITY, 0, "the file is missing"));
-        DataDirectory.settle(disk, ports.renewed(old));
-        return old.store();
     }
 
     /// Applies the whole log, and leaves nothing to replay: an entry is void unless it builds on
@@ -208,10 +205,11 @@ final class StoreCopy {
         disk.syncDirectory("manifest");
     }
 
-    private List<Finding> damage() throws IOException {
-        return new StoreExamination(reporting(disk, "verified"), _ -> {})
-                .run().findings().stream()
-                        .filter(finding -> finding.kind() == Finding.Kind.DAMAGE)
-                        .toList();
+    /// Reads a whole store, and returns its damage.
+    static List<Finding> damageOn(Disk disk) throws IOException {
+        StoreReport report = new StoreExamination(disk, _ -> {}).run();
+        return report.findings().stream()
+                .filter(it -> it.kind() == Finding.Kind.DAMAGE)
+                .toList();
     }
 }

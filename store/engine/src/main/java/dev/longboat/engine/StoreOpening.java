@@ -4,7 +4,6 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.backup.internal.UrlPaths;
 import dev.longboat.disk.Ballast;
 import dev.longboat.disk.Clock;
-import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
@@ -110,6 +109,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /// Opens a store from the files in its directory. The manifest says which files are live, tables
 /// are opened by their footers, and the journal is replayed from where the tables end. Nothing on
@@ -125,6 +125,9 @@ final class StoreOpening implements FrameVisitor {
     private final StoreOptions options;
     private final Compressor compressor;
     private final DataDirectory directory;
+    private final Disk disk;
+    private final UUID id;
+    private final Clock clock;
     private final Ballast ballast;
     private final MemoryBudget budget;
     private final SegmentPins pins = new SegmentPins();
@@ -160,16 +163,18 @@ final class StoreOpening implements FrameVisitor {
             Replicator replicator)
             throws IOException {
         this.directory = owned(directory);
+        this.disk = directory.disk();
+        this.id = directory.identity().store();
+        this.clock = ports.clock();
         this.replicator = replicator;
         this.ports = ports;
         this.options = options;
-        this.ballast = new Ballast(directory.disk(), options.ballastBytes());
+        this.ballast = new Ballast(disk, options.ballastBytes());
         this.budget = new MemoryBudget(options.memoryBytes());
         try {
-            Disk disk = directory.disk();
             MissingCommits.checkManifest(disk);
-            isConverted = upgrade(directory.identity().store(), ports, options, OlderFormat::log);
-            manifest = owned(Manifest.open(disk, directory.identity().store()));
+            isConverted = upgrade(id, ports, options, OlderFormat::log);
+            manifest = owned(Manifest.open(disk, id));
             checkKind();
             valueCache = owned(new SlabCache(ports.isInMemory() ? 0 : budget.valueCacheBytes()));
             blockCache = owned(new BlockCache(budget.blockCacheBytes(), budget.filterBytes(), valueCache));
@@ -177,7 +182,7 @@ final class StoreOpening implements FrameVisitor {
             released = new ReleasedTables(ports.threads());
             files = new TableFiles(
                     disk,
-                    directory.identity().store(),
+                    id,
                     blockCache,
                     values,
                     pins,
@@ -225,44 +230,35 @@ final class StoreOpening implements FrameVisitor {
         DataDirectory open() throws IOException;
     }
 
+    /// Opens the store. Begins again once if a full disk has cost the ballast, and once after a
+    /// jump of the revision.
     private static Store open(
             String name,
             Directories directories,
             Function<DataDirectory, StorePorts> ports,
             StoreOptions options,
             Replicator replicator) {
+        Compressions compressions = new Compressions();
+        options.settings(StoreSettings.defaults()).compression().ifPresent(compressions::named);
         try {
-            return tryOpen(directories, ports, options, replicator);
+            boolean withBallast = true;
+            while (true) {
+                DataDirectory directory = directories.open();
+                StoreOpening opening =
+                        new StoreOpening(directory, ports.apply(directory), options, compressions, replicator);
+                Optional<Store> store = opening.open(withBallast);
+                if (store.isPresent()) {
+                    if (opening.isConverted) {
+                        store.get().core().noteConverted();
+                    }
+                    return WishedSettings.grant(store.get(), options);
+                }
+                withBallast = withBallast && opening.hasJumped;
+            }
         } catch (IOException e) {
             // The directory of a failed restore is removed, and a node is repaired by the others.
             boolean maySalvage = replicator instanceof SoloReplicator && !options.equals(StoreRestore.OPTIONS);
             throw maySalvage ? SalvageAdvice.ofOpen(e, name) : Failures.ofOpen(e);
-        }
-    }
-
-    /// Opens the store. Begins again once if a full disk has cost the ballast, and once after a
-    /// jump of the revision.
-    private static Store tryOpen(
-            Directories directories,
-            Function<DataDirectory, StorePorts> ports,
-            StoreOptions options,
-            Replicator replicator)
-            throws IOException {
-        Compressions compressions = new Compressions();
-        options.settings(StoreSettings.defaults()).compression().ifPresent(compressions::named);
-        boolean withBallast = true;
-        while (true) {
-            DataDirectory directory = directories.open();
-            StoreOpening opening =
-                    new StoreOpening(directory, ports.apply(directory), options, compressions, replicator);
-            Optional<Store> store = opening.open(withBallast);
-            if (store.isPresent()) {
-                if (opening.isConverted) {
-                    store.get().core().noteConverted();
-                }
-                return WishedSettings.grant(store.get(), options);
-            }
-            withBallast = withBallast && opening.hasJumped;
         }
     }
 
@@ -271,14 +267,9 @@ final class StoreOpening implements FrameVisitor {
     /// @return empty when the ballast has been given up, or the revision has jumped
     private Optional<Store> open(boolean withBallast) throws IOException {
         try {
-            Journal journal = owned(Journal.open(
-                    directory.disk(),
-                    ports.randomness(),
-                    directory.identity().store(),
-                    manifest,
-                    manifest.state().applied().position(),
-                    options.journal(),
-                    this));
+            Position from = manifest.state().applied().position();
+            Journal journal =
+                    owned(Journal.open(disk, ports.randomness(), id, manifest, from, options.journal(), this));
             if (log.lastIndex() == state.index()) { // Otherwise an entry may still bring the horizon.
                 missingCommits().checkHorizon(state.reach().horizon());
             }
@@ -313,13 +304,12 @@ final class StoreOpening implements FrameVisitor {
     /// Makes sure that a replica is not opened alone, which would commit whatever it holds.
     private void checkKind() throws ForeignFormatException {
         if ((manifest.state().features() & ManifestState.REPLICATED) != 0 && !(replicator instanceof ReplicaWriter)) {
-            throw new ForeignFormatException(
-                    directory.disk() + " holds one replica of several: it cannot be opened alone");
+            throw new ForeignFormatException(disk + " holds one replica of several: it cannot be opened alone");
         }
     }
 
     private MissingCommits missingCommits() {
-        return new MissingCommits(directory.disk(), directory.identity().store(), manifest.state());
+        return new MissingCommits(disk, id, manifest.state());
     }
 
     @Override
@@ -344,9 +334,8 @@ final class StoreOpening implements FrameVisitor {
             ManifestState.TableEntry table = Flush.write(new Memtable.Sealed(state.active(), reached), files);
             live = live.after(new ManifestEdit.Flushed(table, reached));
         }
-        long resumed = lost.revision() + StoreRestore.bumpBeyondAll(lost.revision(), ports.clock(), ports.randomness());
-        manifest.append(new ManifestEdit.Whole(
-                live.movedOn(resumed - reached.revision(), ports.clock().wallMillis())));
+        long resumed = lost.revision() + StoreRestore.bumpBeyondAll(lost.revision(), clock, ports.randomness());
+        manifest.append(new ManifestEdit.Whole(live.movedOn(resumed - reached.revision(), clock.wallMillis())));
         hasJumped = true;
         LOGGER.log(
                 System.Logger.Level.WARNING,
@@ -371,8 +360,7 @@ final class StoreOpening implements FrameVisitor {
                 case EXTENT, MARK -> {}
             }
         } catch (IllegalArgumentException e) {
-            throw new DamagedFileException(
-                    JournalFiles.nameOf(payloadAt.segment()), payloadAt.offset(), String.valueOf(e.getMessage()));
+            throw payloadAt.damaged(String.valueOf(e.getMessage()));
         }
     }
 
@@ -386,45 +374,33 @@ final class StoreOpening implements FrameVisitor {
         CallerDriver callers = new CallerDriver(ports.threads(), options.callbacksBlock(), writeBudget);
         StoreHealth health = new StoreHealth(callers, state.feed()::wakeAll);
         directory.onLoss(health::fail);
-        SpaceGuard space = SpaceGuard.open(
-                directory.disk(),
-                ports.clock(),
-                ballast,
-                new Quota(options.quotaBytes(), new LiveBytes(manifest, journal), ports.clock()),
-                () -> manifest.state().tableBytes() + 2 * state.active().tableBytes(),
-                replicator instanceof ReplicaWriter);
+        Quota quota = new Quota(options.quotaBytes(), new LiveBytes(manifest, journal), clock);
+        LongSupplier tableBytes =
+                () -> manifest.state().tableBytes() + 2 * state.active().tableBytes();
+        SpaceGuard space =
+                SpaceGuard.open(disk, clock, ballast, quota, tableBytes, replicator instanceof ReplicaWriter);
         MemtableLimit limit =
                 new MemtableLimit(log, state, manifest, options, options.isRowsMaxSet(), budget, replayedBytes);
-        CommitClock commits = new CommitClock(ports.clock());
-        Uptime uptime = new Uptime(ports.clock(), log.lastIndex());
-        Shortage shortage = new Shortage(space, state, ports.clock());
+        CommitClock commits = new CommitClock(clock);
+        Uptime uptime = new Uptime(clock, log.lastIndex());
+        Shortage shortage = new Shortage(space, state, clock);
         space.explainBy(shortage::explain);
         Committer committer = new Committer(new CommitParts(
                 log, replicator, state, values, pins, commits, uptime, health, limit, space, shortage, options));
         Writer writer = writer(committer, health, writeBudget);
         ClockMonitor monitor = new ClockMonitor(state, commits, writer, replicator);
         CompactionTally compactions = new CompactionTally();
-        DamagedFiles damaged = new DamagedFiles(manifest, writer, ports.clock());
+        DamagedFiles damaged = new DamagedFiles(manifest, writer, clock);
         TablePreload preload = new TablePreload(state, blockCache);
         Flush flush = new Flush(state, manifest, files, preload, space, options.tableBytesMax());
         SegmentCollector collector = new SegmentCollector(
-                manifest, journal, pins, ports.clock(), options.collectBelowPercent(), options.extentBytes());
-        EarlySeal seal = new EarlySeal(state, log, manifest, writer, ports.clock());
+                manifest, journal, pins, clock, options.collectBelowPercent(), options.extentBytes());
+        EarlySeal seal = new EarlySeal(state, log, manifest, writer, clock);
         ReclaimParts reclaiming = new ReclaimParts(
-                state,
-                manifest,
-                directory.disk(),
-                pins,
-                collector,
-                seal,
-                space,
-                damaged,
-                writer,
-                replicator,
-                ports.clock());
+                state, manifest, disk, pins, collector, seal, space, damaged, writer, replicator, clock);
         boolean serves = !options.equals(StoreRestore.OPTIONS);
         Reclaimer reclaimer = new Reclaimer(reclaiming, shortage, wireRepair(reclaiming, journal), serves);
-        NumbersFile doubts = new NumbersFile(directory.disk(), NumbersFile.AGEING);
+        NumbersFile doubts = new NumbersFile(disk, NumbersFile.AGEING);
         AgeingClock ages = new AgeingClock(state, commits, Optional.of(doubts).filter(_ -> serves));
         Compactor compactor = new Compactor(
                 state,
@@ -434,21 +410,20 @@ final class StoreOpening implements FrameVisitor {
                 values,
                 collector,
                 damaged,
-                new PassedTables(damaged, ports.clock()),
+                new PassedTables(damaged, clock),
                 writer,
                 space,
                 options,
                 compactions,
                 new Ageing(state, writer, commits, ages, monitor::step),
                 seal,
-                new EagerMerges(state, ports.clock()),
-                new WriteBursts(ports.clock(), state.totals(), !options.isFanInSet()),
-                new LongHistories(options, ports.clock()),
+                new EagerMerges(state, clock),
+                new WriteBursts(clock, state.totals(), !options.isFanInSet()),
+                new LongHistories(options, clock),
                 reclaimer,
                 ports.randomness().nextLong());
         Background background = ports.threads()
-                ? new BackgroundDriver(
-                        flush, compactor, valueCache, ports.clock(), health, options.compactionBytesPerSecond())
+                ? new BackgroundDriver(flush, compactor, valueCache, clock, health, options.compactionBytesPerSecond())
                 : new InlineBackground(flush, compactor, health);
         var _ = health.failure().thenRun(() -> health.asException().ifPresent(reclaimer::end));
         limit.attach(background);
@@ -460,7 +435,7 @@ final class StoreOpening implements FrameVisitor {
         if (writer instanceof WriterDriver driver) {
             driver.start();
         }
-        Lessor lessor = new Lessor(ports.clock(), uptime, state.leases(), writer);
+        Lessor lessor = new Lessor(clock, uptime, state.leases(), writer);
         state.leases().attach(lessor);
         lessor.restart();
         if (writer instanceof WriterDriver) {
@@ -514,44 +489,37 @@ final class StoreOpening implements FrameVisitor {
         EndRecorder recorder = new EndRecorder(directory, journal, state, health);
         recorder.record();
         if (ports.threads()) {
-            recorder.start(ports.clock());
+            recorder.start(clock);
         }
         return recorder;
     }
 
     private WorkerDriver startIndexPreload(ReadPath reads, StoreHealth health) {
+        IndexPreload work = new IndexPreload(reads);
         WorkerDriver driver = new WorkerDriver(
-                "store-index",
-                new IndexPreload(reads),
-                ports.clock(),
-                health,
-                () -> {},
-                IndexPreload.EVERY_MILLIS,
-                Long.MAX_VALUE);
+                "store-index", work, clock, health, () -> {}, IndexPreload.EVERY_MILLIS, Long.MAX_VALUE);
         driver.start();
         return driver;
     }
 
     /// Lets reads report damage, and a replica repair it.
     private Optional<Evacuation> wireRepair(ReclaimParts parts, Journal journal) throws IOException {
-        files.reportTo(parts.damaged());
-        passedOver.forEach((file, failure) -> parts.damaged().note(file, failure, "leases or the names of authors"));
+        DamagedFiles damaged = parts.damaged();
+        files.reportTo(damaged);
+        passedOver.forEach((file, failure) -> damaged.note(file, failure, "leases or the names of authors"));
         if (!(replicator instanceof ReplicaWriter replica)) {
-            values.reportTo(parts.damaged(), Optional.empty());
+            values.reportTo(damaged, Optional.empty());
+            String keys = "those whose values lie there; a scrub names them";
             missingCommits()
                     .shortSegments()
-                    .forEach((id, failure) -> parts.damaged()
-                            .note(
-                                    JournalFiles.nameOf(id),
-                                    failure,
-                                    "those whose values lie there; a scrub names them"));
+                    .forEach((segment, failure) -> damaged.note(JournalFiles.nameOf(segment), failure, keys));
             return Optional.empty();
         }
         WantedPieces wanted = new WantedPieces(replica.repairWaits(), values.replacements());
-        values.reportTo(parts.damaged(), Optional.of(wanted));
+        values.reportTo(damaged, Optional.of(wanted));
         Evacuation evacuation = new Evacuation(parts, values.replacements(), wanted);
         ReplicaDamage damage = new ReplicaDamage(
-                new StoreFiles(directory, manifest, journal, state, parts.damaged()), values, log, wanted, evacuation);
+                new StoreFiles(directory, manifest, journal, state, damaged), values, log, wanted, evacuation);
         damage.load(passedOver.keySet());
         replica.repairWaits().attach(damage);
         return Optional.of(evacuation);
@@ -562,8 +530,8 @@ final class StoreOpening implements FrameVisitor {
             return replica.attach(committer, state, health, writeBudget);
         }
         return ports.threads()
-                ? new WriterDriver(committer, health, writeBudget, ports.clock())
-                : new InlineWriter(committer, health, writeBudget, ports.clock());
+                ? new WriterDriver(committer, health, writeBudget, clock)
+                : new InlineWriter(committer, health, writeBudget, clock);
     }
 
     /// Remembers to close a part if the opening fails.

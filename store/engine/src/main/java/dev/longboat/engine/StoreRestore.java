@@ -90,21 +90,15 @@ public final class StoreRestore {
 
     private final FinishedBackup backup;
     private final BackupCatalogue catalogue;
-    private final StagedDirectory staged;
     private final StorePorts ports;
     private final StoreOptions options;
     private final Consumer<String> progress;
 
-    private StoreRestore(
-            FinishedBackup backup,
-            StagedDirectory staged,
-            StorePorts ports,
-            StoreOptions options,
-            Consumer<String> progress) {
+    /// @param ports its disk gets the directory of the new store
+    StoreRestore(FinishedBackup backup, StorePorts ports, StoreOptions options, Consumer<String> progress) {
         this.backup = backup;
         this.catalogue = backup.catalogue();
-        this.staged = staged;
-        this.ports = new StorePorts(staged.disk(), ports.clock(), ports.randomness(), false);
+        this.ports = ports;
         this.options = options;
         this.progress = progress;
     }
@@ -161,7 +155,6 @@ public final class StoreRestore {
     /// @hidden
     public static RestoredAsOf restoreAsOf(
             FinishedBackup backup, Path data, Instant time, OptionalLong revisionBump, Consumer<String> progress) {
-        checkKnows(backup, time);
         return restore(backup, data, revisionBump, Optional.of(time), Optional.empty(), progress);
     }
 
@@ -177,15 +170,7 @@ public final class StoreRestore {
             OptionalLong revisionBump,
             Consumer<String> progress,
             Consumer<Key> skipped) {
-        checkKnows(backup, time);
         return restore(backup, data, revisionBump, Optional.of(time), Optional.of(skipped), progress);
-    }
-
-    private static void checkKnows(FinishedBackup backup, Instant time) {
-        Instant taken = Instant.ofEpochMilli(backup.catalogue().takenMillis());
-        if (time.truncatedTo(ChronoUnit.SECONDS).isAfter(taken)) {
-            throw new BackupException("the backup was taken at " + taken + ", and knows nothing of " + time);
-        }
     }
 
     private static RestoredAsOf restore(
@@ -195,6 +180,10 @@ public final class StoreRestore {
             Optional<Instant> time,
             Optional<Consumer<Key>> skipping,
             Consumer<String> progress) {
+        Instant taken = Instant.ofEpochMilli(backup.catalogue().takenMillis());
+        if (time.isPresent() && time.get().truncatedTo(ChronoUnit.SECONDS).isAfter(taken)) {
+            throw new BackupException("the backup was taken at " + taken + ", and knows nothing of " + time.get());
+        }
         UrlPaths.refuse(data);
         Path place = data.toAbsolutePath().normalize();
         Path parent = place.getParent();
@@ -210,20 +199,16 @@ public final class StoreRestore {
             StorePorts ports = new StorePorts(target, Clock.system(), Randomness.system(), false);
             long bump = revisionBump.orElseGet(
                     () -> bumpBeyondAll(backup.catalogue().revision(), ports.clock(), ports.randomness()));
-            checkBump(bump);
-            try (StagedDirectory staged =
-                    StagedDirectory.begin(target, place.getFileName().toString())) {
-                RestoredAsOf restored =
-                        new StoreRestore(backup, staged, ports, OPTIONS, progress).restore(bump, time, skipping);
-                if (!backup.catalogue().damaged().isEmpty()) {
-                    LOGGER.log(
-                            Level.WARNING,
-                            "the restored store has the damage of its backup, so some reads may fail."
-                                    + " To salvage what is readable, stop it and run: lbserver recover --data " + place
-                                    + " --to NEW");
-                }
-                return restored;
+            RestoredAsOf restored = new StoreRestore(backup, ports, OPTIONS, progress)
+                    .into(place.getFileName().toString(), bump, time, skipping);
+            if (!backup.catalogue().damaged().isEmpty()) {
+                LOGGER.log(
+                        Level.WARNING,
+                        "the restored store has the damage of its backup, so some reads may fail."
+                                + " To salvage what is readable, stop it and run: lbserver recover --data " + place
+                                + " --to NEW");
             }
+            return restored;
         } catch (IOException e) {
             throw FinishedBackup.failure(e);
         }
@@ -264,22 +249,18 @@ public final class StoreRestore {
     /// @hidden
     public static Restored restore(
             FinishedBackup backup, StorePorts ports, String name, long revisionBump, StoreOptions options) {
-        return restore(backup, ports, name, revisionBump, options, Optional.empty())
+        return new StoreRestore(backup, ports, options, OlderFormat::log)
+                .into(name, revisionBump, Optional.empty(), Optional.empty())
                 .restored();
     }
 
-    /// Restores a backup on any disk, and brings back the keys of a moment if there is a time.
-    static RestoredAsOf restore(
-            FinishedBackup backup,
-            StorePorts ports,
-            String name,
-            long revisionBump,
-            StoreOptions options,
-            Optional<Instant> time) {
+    /// Makes the directory, and brings back the keys of a moment if there is a time.
+    ///
+    /// @param skipping is told the forgotten prefixes; without it, they are refused
+    RestoredAsOf into(String name, long revisionBump, Optional<Instant> time, Optional<Consumer<Key>> skipping) {
         checkBump(revisionBump);
         try (StagedDirectory staged = StagedDirectory.begin(ports.disk(), name)) {
-            return new StoreRestore(backup, staged, ports, options, OlderFormat::log)
-                    .restore(revisionBump, time, Optional.empty());
+            return fill(staged, revisionBump, time, skipping);
         } catch (IOException e) {
             throw FinishedBackup.failure(e);
         }
@@ -291,49 +272,42 @@ public final class StoreRestore {
         }
     }
 
-    /// @param skipping is told the forgotten prefixes; without it, they are refused
-    private RestoredAsOf restore(long revisionBump, Optional<Instant> time, Optional<Consumer<Key>> skipping)
+    private RestoredAsOf fill(
+            StagedDirectory staged, long revisionBump, Optional<Instant> time, Optional<Consumer<Key>> skipping)
             throws IOException {
+        Disk disk = staged.disk();
         backup.damageWarning().ifPresent(warning -> LOGGER.log(Level.WARNING, warning));
         backup.copyTo(staged);
-        Identity old = DataDirectory.identityOn(staged.disk())
+        Identity old = DataDirectory.identityOn(disk)
                 .orElseThrow(() -> new DamagedFileException(BackupCatalogue.NAME, 0, "it lists no IDENTITY"));
-        staged.disk().delete(DataDirectory.IDENTITY);
-        DataDirectory.settle(staged.disk(), ports.renewed(old));
-        boolean keepsFiles = !OlderFormat.isOn(staged.disk());
-        StoreOpening.upgrade(old.store(), ports, options, progress);
-        DamageRecorder.inherit(staged.disk(), keepsFiles ? catalogue.damaged() : List.of());
-        long moment = settle(time);
-        long revision = moveOn(revisionBump);
+        disk.delete(DataDirectory.IDENTITY);
+        DataDirectory.settle(disk, ports.renewed(old));
+        boolean keepsFiles = !OlderFormat.isOn(disk);
+        StoreOpening.upgrade(
+                old.store(), new StorePorts(disk, ports.clock(), ports.randomness(), false), options, progress);
+        DamageRecorder.inherit(disk, keepsFiles ? catalogue.damaged() : List.of());
+        long moment = settle(disk, time);
+        long revision = moveOn(disk, revisionBump);
         long leftOut = 0;
         if (moment < catalogue.revision()) {
-            try (Store store = openStore()) {
+            try (Store store = openFrozen(disk, ports, options)) {
                 List<Key> skipped =
                         skipping.isPresent() ? store.prefixHorizons().forgottenAt(KeyRange.all(), moment) : List.of();
-                leftOut =
-                        Rewind.to(store, moment, !catalogue.damaged().isEmpty(), skipping.map(_ -> skipped), progress);
+                boolean hasDamage = !catalogue.damaged().isEmpty();
+                leftOut = new Rewind(store, moment, hasDamage, skipping.map(_ -> skipped), progress).run();
                 skipping.ifPresent(skipped::forEach);
                 revision = store.revision();
             }
         }
-        DestinationFile.write(staged.disk(), backup.scheduledTo());
+        DestinationFile.write(disk, backup.scheduledTo());
         staged.finish();
-        Restored restored = new Restored(
-                catalogue.store(),
-                catalogue.revision(),
-                revision,
-                catalogue.files().size(),
-                catalogue.bytes());
+        int files = catalogue.files().size();
+        Restored restored = new Restored(catalogue.store(), catalogue.revision(), revision, files, catalogue.bytes());
         return new RestoredAsOf(restored, moment, leftOut);
     }
 
-    /// Opens the new store, for which no time passes. Otherwise its retention would soon trim the
-    /// history of an old backup, and with it the moment that is being brought back.
-    private Store openStore() {
-        return openFrozen(ports.disk(), ports, options);
-    }
-
-    /// Opens the store on a disk without threads, and with a clock that stands still.
+    /// Opens a new store without threads, and lets no time pass for it. Otherwise its retention
+    /// would soon trim the history of an old backup, and with it a moment that is brought back.
     static Store openFrozen(Disk disk, StorePorts ports, StoreOptions options) {
         Clock stopped =
                 new StoppedClock(ports.clock().wallMillis(), ports.clock().monotonicNanos());
@@ -348,8 +322,8 @@ public final class StoreRestore {
     /// revision changes.
     ///
     /// @return the revision that the store had at the time; that of the backup if there is none
-    private long settle(Optional<Instant> time) throws IOException {
-        try (Store store = openStore()) {
+    private long settle(Disk disk, Optional<Instant> time) throws IOException {
+        try (Store store = openFrozen(disk, ports, options)) {
             store.parts.background().postponeMerges();
             long revision = store.revision();
             if (revision != catalogue.revision()) {
@@ -366,9 +340,9 @@ public final class StoreRestore {
     }
 
     /// Writes the higher revision to the manifest, and returns it.
-    private long moveOn(long revisionBump) throws IOException {
+    private long moveOn(Disk disk, long revisionBump) throws IOException {
         long revision = catalogue.revision();
-        try (Manifest manifest = Manifest.open(staged.disk(), catalogue.store())) {
+        try (Manifest manifest = Manifest.open(disk, catalogue.store())) {
             ManifestState state = manifest.state();
             if (state.applied().revision() != revision) {
                 throw new IOException("tables reach revision " + state.applied().revision() + ", not " + revision);

@@ -12,7 +12,6 @@ import dev.longboat.disk.NodeLayout;
 import dev.longboat.disk.Subtree;
 import dev.longboat.engine.internal.base.ReadingDisk;
 import dev.longboat.engine.internal.check.EndMarker;
-import dev.longboat.engine.internal.check.StoreExamination;
 import dev.longboat.engine.internal.inspect.StoreVerifier;
 import dev.longboat.engine.internal.lsm.TableFiles;
 import dev.longboat.engine.internal.repair.MendedFiles;
@@ -75,16 +74,9 @@ record StoreSalvage(
         CopyLosses ofCopy = new CopyLosses();
         Losses losses = new Losses(listener.andThen(ofCopy), recovery.lostKeys);
         SalvageProgress progress = new SalvageProgress(ports.clock(), out);
-        SalvageJob job = new SalvageJob(
-                new Mending(mended, recovery.backups, out),
-                new SalvageJob.Options(
-                        options.journal(),
-                        options.tables(),
-                        options.tableBytesMax(),
-                        options.inlineValueBytesMax(),
-                        ports.randomness()),
-                losses,
-                progress);
+        SalvageJob.Options writing =
+                new SalvageJob.Options(options, options.journal(), options.tables(), ports.randomness());
+        SalvageJob job = new SalvageJob(new Mending(mended, recovery.backups, out), writing, losses, progress);
         ManifestState state = job.writeTo(target);
         Applied found = state.applied();
         long used = Math.max(found.revision(), EndMarker.provenRevision(store));
@@ -104,7 +96,11 @@ record StoreSalvage(
         target.syncDirectory(TableFiles.DIRECTORY); // No temporary table may come back.
         target.syncDirectory("manifest");
         progress.begin("reading the new store back");
-        verify(ReadingDisk.pastBadBlocks(target, progress::read));
+        List<Finding> damage = StoreCopy.damageOn(ReadingDisk.pastBadBlocks(target, progress::read));
+        if (!damage.isEmpty()) {
+            throw new IOException(target + " does not give back what was written: "
+                    + damage.getFirst().file() + ": " + damage.getFirst().problem());
+        }
         List<String> advice = new ArrayList<>();
         long backedUp = EndMarker.backedUpRevision(store);
         if (losses.count() > 0 && backedUp > 0 && recovery.backups.isEmpty()) {
@@ -128,15 +124,6 @@ record StoreSalvage(
                 losses.damage(),
                 losses.count(),
                 advice);
-    }
-
-    private static void verify(Disk target) throws IOException {
-        for (Finding finding : new StoreExamination(target, _ -> {}).run().findings()) {
-            if (finding.kind() == Finding.Kind.DAMAGE) {
-                throw new IOException(
-                        target + " does not give back what was written: " + finding.file() + ": " + finding.problem());
-            }
-        }
     }
 
     /// Lets the clients of a secure server go on trusting it. The store is whole without that.

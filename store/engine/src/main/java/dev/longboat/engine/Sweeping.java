@@ -21,39 +21,41 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /// Carries out a [Sweep]: finds the next keys of a range, and changes them in one transaction.
-/// Immutable; holds no state.
-final class Sweeping {
+/// Immutable.
+record Sweeping(Store store, KeyRange range, Sweep sweep) {
     /// A batch ends early when its keys have this many bytes together.
     private static final long KEY_BYTES_MAX = 1 << 20;
 
     /// The next keys of a range, and the rest of the range after them.
-    private record Batch(List<Key> keys, Optional<KeyRange> rest) {
-        static Batch of(Snapshot snapshot, KeyRange range, Sweep sweep, int keysMax) {
-            List<Key> keys = new ArrayList<>();
-            long bytes = 0;
-            try (KeyCursor cursor = snapshot.sweepable(range, sweep)) {
-                while (cursor.next()) {
-                    if (keys.size() == keysMax || bytes >= KEY_BYTES_MAX) {
-                        return new Batch(keys, Optional.of(range.after(keys.getLast())));
-                    }
-                    Key key = cursor.current().key();
-                    keys.add(key);
-                    bytes += key.size();
-                }
-            }
-            return new Batch(keys, Optional.empty());
-        }
+    private record Batch(List<Key> keys, Optional<KeyRange> rest) {}
 
-        Batch firstHalf(KeyRange range) {
-            List<Key> half = keys.subList(0, keys.size() / 2);
-            return new Batch(half, Optional.of(range.after(half.getLast())));
+    private Batch firstBatch(Snapshot snapshot, int keysWanted) {
+        // One transaction must be able to look at all versions that the sweep keeps.
+        long versions = sweep instanceof Sweep.Keep(int kept) ? kept : 0;
+        int keysAffordable = Math.clamp(TransactionBudget.ROWS_MAX / 2 / (versions + 1), 1, SweptBatch.KEYS_MAX);
+        int keysMax = Math.min(keysWanted, keysAffordable);
+        List<Key> keys = new ArrayList<>();
+        long bytes = 0;
+        try (KeyCursor cursor = snapshot.sweepable(range, sweep)) {
+            while (cursor.next()) {
+                if (keys.size() == keysMax || bytes >= KEY_BYTES_MAX) {
+                    return partial(keys);
+                }
+                Key key = cursor.current().key();
+                keys.add(key);
+                bytes += key.size();
+            }
         }
+        return new Batch(keys, Optional.empty());
     }
 
-    private Sweeping() {}
+    /// Returns a batch that further keys follow.
+    private Batch partial(List<Key> keys) {
+        return new Batch(keys, Optional.of(range.after(keys.getLast())));
+    }
 
     /// Sweeps the first keys of a range, and waits until that is durable.
-    static SweptBatch sweepFirst(Store store, KeyRange range, Sweep sweep, Note note) {
+    SweptBatch run(Note note) {
         Function<Transaction, CompletableFuture<Commit>> committing = transaction -> {
             try {
                 return CompletableFuture.completedFuture(store.commitAlone(transaction));
@@ -61,44 +63,35 @@ final class Sweeping {
                 return CompletableFuture.failedFuture(e);
             }
         };
-        return Threads.join(sweep(store, range, sweep, SweptBatch.KEYS_MAX, note, committing));
+        return Threads.join(begin(SweptBatch.KEYS_MAX, note, committing));
     }
 
     /// Sweeps the first keys of a range. Finding them may block on disk.
     ///
     /// @param committing commits the transaction that sweeps the keys
-    static CompletableFuture<SweptBatch> sweep(
-            Store store,
-            KeyRange range,
-            Sweep sweep,
-            int keysMax,
-            Note note,
-            Function<Transaction, CompletableFuture<Commit>> committing) {
+    CompletableFuture<SweptBatch> begin(
+            int keysMax, Note note, Function<Transaction, CompletableFuture<Commit>> committing) {
         Batch batch;
         try (Snapshot now = store.snapshot()) {
-            batch = Batch.of(now, range, sweep, Math.min(keysMax, keysMax(sweep)));
+            batch = firstBatch(now, keysMax);
         }
         if (batch.keys().isEmpty()) {
             return CompletableFuture.completedFuture(new SweptBatch(0, store.revision(), Optional.empty()));
         }
-        return commit(batch, range, sweep, note, committing);
+        return commit(batch, note, committing);
     }
 
     /// Sweeps the keys of a batch, or its first half if they are too much for one transaction. What
     /// a key costs depends on its past, and is not known beforehand.
-    private static CompletableFuture<SweptBatch> commit(
-            Batch batch,
-            KeyRange range,
-            Sweep sweep,
-            Note note,
-            Function<Transaction, CompletableFuture<Commit>> committing) {
+    private CompletableFuture<SweptBatch> commit(
+            Batch batch, Note note, Function<Transaction, CompletableFuture<Commit>> committing) {
         Operation[] steps =
                 batch.keys().stream().map(key -> sweep.on(KeyRange.only(key))).toArray(Operation[]::new);
         return committing
                 .apply(Transaction.of(steps).noting(SweptBatch.noteOf(sweep, batch.rest(), note)))
                 .thenApply(commit -> new SweptBatch(changed(commit.results()), commit.storeRevision(), batch.rest()))
                 .exceptionallyCompose(thrown -> steps.length > 1 && isTooLarge(thrown)
-                        ? commit(batch.firstHalf(range), range, sweep, note, committing)
+                        ? commit(partial(batch.keys().subList(0, steps.length / 2)), note, committing)
                         : CompletableFuture.failedFuture(thrown));
     }
 
@@ -107,13 +100,13 @@ final class Sweeping {
                 && refused.reason() == InvalidRequestException.Reason.TRANSACTION_TOO_LARGE;
     }
 
-    /// Returns what [#sweep] would do now, without doing it.
-    static SweptBatch foresee(Store store, KeyRange range, Sweep sweep, int keysMax) {
+    /// Returns what [#begin] would do now, without doing it.
+    SweptBatch foresee(int keysMax) {
         try (Snapshot now = store.snapshot()) {
             if (sweep instanceof Sweep.Before(long before) && before > now.revision()) {
                 throw RevisionException.future(before, now.revision());
             }
-            Batch batch = Batch.of(now, range, sweep, Math.min(keysMax, keysMax(sweep)));
+            Batch batch = firstBatch(now, keysMax);
             long keys =
                     batch.keys().stream().filter(key -> now.isSwept(key, sweep)).count();
             return new SweptBatch(keys, now.revision(), batch.rest());
@@ -147,27 +140,11 @@ final class Sweeping {
         }
     }
 
-    /// Returns the highest number of keys for which one transaction may look at all versions that
-    /// the sweep keeps.
-    private static int keysMax(Sweep sweep) {
-        long versions = sweep instanceof Sweep.Keep(int kept) ? kept : 0;
-        return (int) Math.max(1, Math.min(SweptBatch.KEYS_MAX, TransactionBudget.ROWS_MAX / 2 / (versions + 1)));
-    }
-
     private static long changed(List<OperationResult> results) {
         return results.stream()
-                .filter(result -> switch (result) {
-                    case OperationResult.Delete deleted -> !deleted.previous().isEmpty();
-                    case OperationResult.Removed removed -> removed.keys() > 0;
-                    case OperationResult.Put _,
-                            OperationResult.Increment _,
-                            OperationResult.Grant _,
-                            OperationResult.Revoke _,
-                            OperationResult.Get _,
-                            OperationResult.Range _,
-                            OperationResult.Count _,
-                            OperationResult.Nested _ -> false;
-                })
+                .filter(result -> (result instanceof OperationResult.Delete deleted
+                                && !deleted.previous().isEmpty())
+                        || (result instanceof OperationResult.Removed removed && removed.keys() > 0))
                 .count();
     }
 }

@@ -210,13 +210,8 @@ final class RestoreAsOfTest {
         SimDisk disk = new SimDisk();
         SimRandomness randomness = new SimRandomness(2);
 
-        StoreRestore.restore(
-                backup,
-                new StorePorts(disk, racing, randomness, false),
-                "data",
-                1000,
-                StoreRestore.OPTIONS,
-                Optional.of(time));
+        new StoreRestore(backup, new StorePorts(disk, racing, randomness, false), StoreRestore.OPTIONS, _ -> {})
+                .into("data", 1000, Optional.of(time), Optional.empty());
 
         try (Store back =
                 Store.open(new StorePorts(new Subtree(disk, "data"), clock, randomness, false), StoreRestore.OPTIONS)) {

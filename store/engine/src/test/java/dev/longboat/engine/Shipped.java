@@ -6,6 +6,7 @@ import dev.longboat.engine.internal.lsm.TableSet;
 import dev.longboat.engine.internal.revert.DraftWriter;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Draft;
+import dev.longboat.rows.DraftChunk;
 import dev.longboat.rows.Piece;
 import dev.longboat.rows.Stored;
 import java.io.IOException;
@@ -49,7 +50,10 @@ record Shipped(long term, long index, byte[] payload, List<Value> values, Draft 
         TableSet set = node.parts.state().hold();
         try {
             DraftWriter writer = new DraftWriter(node.parts.values(), node.parts.extentBytes(), Optional.empty());
-            log.append(writer.translated(draft, set));
+            for (DraftChunk chunk : draft.chunks()) {
+                writer.translate(chunk, set);
+            }
+            log.append(writer.finish(draft.id()));
             append(log);
         } finally {
             node.parts.state().release(set);

@@ -33,7 +33,7 @@ final class ActiveSegment implements Closeable {
     ///
     /// @throws DiskFullException when there is no room; the file is deleted again
     static ActiveSegment create(Disk disk, SegmentHeader header) throws IOException {
-        String name = SegmentHeader.fileName(header.segment());
+        String name = JournalFiles.nameOf(header.segment());
         DiskFile file = disk.create(name, WriteMode.DURABLE);
         try (Arena headerArena = Arena.ofConfined()) {
             ByteBuffer block = AlignedBuffers.allocate(headerArena, SegmentHeader.BYTES);
@@ -52,7 +52,7 @@ final class ActiveSegment implements Closeable {
     /// Makes the file and its name durable. After this, the segment may be added to the chain (J6).
     void settle(Disk disk) throws IOException {
         file.sync(SyncKind.FULL);
-        disk.syncDirectory(SegmentHeader.DIRECTORY);
+        disk.syncDirectory(JournalFiles.DIRECTORY);
     }
 
     int id() {

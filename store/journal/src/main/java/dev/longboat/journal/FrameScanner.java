@@ -1,6 +1,7 @@
 package dev.longboat.journal;
 
 import dev.longboat.disk.Crc32c;
+import dev.longboat.disk.DamagedFileException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,6 +57,17 @@ final class FrameScanner implements Closeable {
         }
         Found found = codec.decode(window.bytes(), window.at(offset), segment, generation, offset);
         return found instanceof Frame frame ? accept(frame) : found;
+    }
+
+    /// Like [#next], where anything but a frame is damage.
+    ///
+    /// @param proof says why a frame must be there
+    Frame nextWhole(String proof) throws IOException {
+        return switch (next()) {
+            case Frame frame -> frame;
+            case NoFrame(int at, String reason) ->
+                throw new DamagedFileException(window.file().name(), at, reason + "; " + proof);
+        };
     }
 
     /// The payload of the last frame found: little-endian, read-only, and valid until [#next] is

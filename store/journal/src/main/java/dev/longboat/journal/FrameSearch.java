@@ -28,7 +28,7 @@ public final class FrameSearch {
     /// @throws DamagedFileException when the header is damaged, without which no head can be
     ///     checked
     public static boolean in(Disk disk, int segment, Visitor visitor) throws IOException {
-        try (DiskFile file = disk.openToRead(SegmentHeader.fileName(segment));
+        try (DiskFile file = disk.openToRead(JournalFiles.nameOf(segment));
                 FileWindow window = new FileWindow(file, (int) Math.min(file.size(), Integer.MAX_VALUE))) {
             SegmentHeader header = SegmentHeader.read(file);
             FrameCodec codec = header.codec();

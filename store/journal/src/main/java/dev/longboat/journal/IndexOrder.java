@@ -17,11 +17,12 @@ final class IndexOrder {
     private long[] lasts = new long[1];
     private int count;
 
-    /// Returns how `index` continues `group`. Index 0 is outside the order and always counts as the
-    /// next one.
-    Step step(int group, long index) {
-        int at = find(group);
-        if (index == 0 || at < 0 || index == lasts[at] + 1) {
+    /// Returns how a frame continues its group. Only entries with an index are in the order; any
+    /// other frame counts as the next one.
+    Step step(FrameHead head) {
+        long index = head.index();
+        int at = head.type() == FrameType.ENTRY && index != 0 ? find(head.group()) : -1;
+        if (at < 0 || index == lasts[at] + 1) {
             return Step.NEXT;
         }
         return index <= lasts[at] ? Step.SEEN : Step.GAP;

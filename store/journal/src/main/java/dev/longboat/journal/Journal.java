@@ -167,11 +167,11 @@ public final class Journal implements Closeable {
     /// Creates the journal's directory. If an earlier run left it empty, it is deleted and created
     /// again: the sync of that run may have failed, and repeating a failed sync proves nothing.
     private static void createDirectory(Disk disk) throws IOException {
-        if (disk.exists(SegmentHeader.DIRECTORY)
-                && disk.list(SegmentHeader.DIRECTORY).isEmpty()) {
-            disk.delete(SegmentHeader.DIRECTORY);
+        if (disk.exists(JournalFiles.DIRECTORY)
+                && disk.list(JournalFiles.DIRECTORY).isEmpty()) {
+            disk.delete(JournalFiles.DIRECTORY);
         }
-        disk.createDirectory(SegmentHeader.DIRECTORY);
+        disk.createDirectory(JournalFiles.DIRECTORY);
         disk.syncDirectory("");
     }
 
@@ -218,11 +218,9 @@ public final class Journal implements Closeable {
     ///     its group
     public void end(FrameHead head) {
         checkBegun();
-        if (head.type() == FrameType.ENTRY) {
-            if (gatheredOrder.step(head.group(), head.index()) != IndexOrder.Step.NEXT) {
-                throw new IllegalArgumentException("index " + head.index() + " of group " + head.group()
-                        + " cannot follow " + gatheredOrder.last(head.group()));
-            }
+        if (gatheredOrder.step(head) != IndexOrder.Step.NEXT) {
+            throw new IllegalArgumentException("index " + head.index() + " of group " + head.group() + " cannot follow "
+                    + gatheredOrder.last(head.group()));
         }
         gatheredOrder.follow(head);
         batch.end(head, active, durable);
@@ -281,7 +279,7 @@ public final class Journal implements Closeable {
     }
 
     private boolean hasWholeHeader() throws ExhaustedException {
-        try (DiskFile file = disk.openToRead(SegmentHeader.fileName(active.id()))) {
+        try (DiskFile file = disk.openToRead(JournalFiles.nameOf(active.id()))) {
             return SegmentHeader.isWhole(file);
         } catch (ExhaustedException e) {
             throw e;
@@ -401,7 +399,7 @@ public final class Journal implements Closeable {
     /// finish.
     public void delete(int segment) throws IOException {
         readers.forget(segment);
-        disk.delete(SegmentHeader.fileName(segment));
+        disk.delete(JournalFiles.nameOf(segment));
         readers.forget(segment);
     }
 

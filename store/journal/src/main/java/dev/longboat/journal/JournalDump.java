@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,34 +51,22 @@ public final class JournalDump {
     /// @param payloads receives each frame right after its line, marks included
     public void describe(Consumer<String> out, FrameVisitor payloads) throws IOException {
         TreeSet<Integer> ids = new TreeSet<>(chained.keySet());
-        List<String> names = disk.exists(SegmentHeader.DIRECTORY) ? disk.list(SegmentHeader.DIRECTORY) : List.of();
-        for (String name : names) {
-            OptionalInt id = SegmentHeader.idOf(name);
-            if (id.isPresent()) {
-                ids.add(id.getAsInt());
-            }
-        }
+        ids.addAll(JournalFiles.idsOn(disk));
         for (int id : ids) {
             describe(id, out, payloads);
         }
     }
 
     private void describe(int id, Consumer<String> out, FrameVisitor payloads) throws IOException {
-        String name = SegmentHeader.fileName(id);
+        String name = JournalFiles.nameOf(id);
         if (!disk.exists(name)) {
             out.accept(name + "  " + state(id) + "  the file is missing");
             return;
         }
         try (DiskFile file = disk.openToRead(name)) {
             SegmentHeader header = SegmentHeader.read(file);
-            out.accept(String.format(
-                    Locale.ROOT,
-                    "%s  %s  generation %d  store %s  %d bytes when full",
-                    name,
-                    state(id),
-                    header.generation(),
-                    header.store(),
-                    header.segmentBytes()));
+            out.accept(name + "  " + state(id) + "  generation " + header.generation() + "  store " + header.store()
+                    + "  " + header.segmentBytes() + " bytes when full");
             frames(file, header, out, payloads);
         } catch (DamagedFileException | ForeignFormatException e) {
             out.accept(name + "  " + state(id) + "  " + e.getMessage());

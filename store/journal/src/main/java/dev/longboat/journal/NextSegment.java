@@ -6,7 +6,6 @@ import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.disk.Randomness;
 import java.io.IOException;
-import java.lang.foreign.Arena;
 import java.util.UUID;
 
 /// Makes new segments ready for the chain: first the header, then any copied frames, and then the
@@ -45,10 +44,8 @@ final class NextSegment {
         }
         long roomy = SegmentHeader.BYTES + AlignedBuffers.roundUp(tail.bytes()) + 2L * Disk.BLOCK_BYTES;
         ActiveSegment segment = begin((int) Math.max(segmentBytes, roomy));
-        try (Arena copyArena = Arena.ofConfined()) {
-            int batchBytes = (int) JournalOptions.batchBytes(tail.bytes());
-            BatchBuffer batch = new BatchBuffer(copyArena, batchBytes);
-            new TailCopy(disk, store, order).copy(tail, segment, batch);
+        try {
+            TailCopy.copy(disk, store, order, tail, segment);
         } catch (IOException e) {
             throw afterwards(segment, e);
         }
@@ -71,7 +68,7 @@ final class NextSegment {
     /// Closes and deletes a segment that was not added to the chain.
     void abandon(ActiveSegment segment) throws IOException {
         segment.close();
-        disk.delete(SegmentHeader.fileName(segment.id()));
+        disk.delete(JournalFiles.nameOf(segment.id()));
     }
 
     private IOException afterwards(ActiveSegment segment, IOException cause) throws IOException {

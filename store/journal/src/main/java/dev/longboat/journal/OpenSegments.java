@@ -6,7 +6,6 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -110,15 +109,7 @@ final class OpenSegments implements Closeable {
     }
 
     private Handle open(Source source) throws IOException {
-        String name = SegmentHeader.fileName(source.segment());
-        DiskFile file;
-        try {
-            file = source.isCached() ? disk.openToReadCached(name) : disk.openToRead(name);
-        } catch (NoSuchFileException e) {
-            DamagedFileException missing = new DamagedFileException(name, 0, "the segment's file is missing");
-            missing.initCause(e);
-            throw missing;
-        }
+        DiskFile file = JournalFiles.open(disk, source.segment(), source.isCached());
         try {
             return new Handle(file, generationOf(file, source.segment()));
         } catch (IOException e) {

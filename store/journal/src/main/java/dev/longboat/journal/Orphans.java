@@ -6,7 +6,6 @@ import dev.longboat.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -14,19 +13,7 @@ import java.util.stream.Collectors;
 /// Segment files that are not in the chain. Those with a higher id than its last segment were
 /// created by an earlier run that ended before adding them to the chain, and hold only copies. The
 /// others were taken out of the chain by a run that ended before deleting them. Immutable.
-final class Orphans {
-    private final Disk disk;
-    private final List<Integer> ids;
-    private final List<Integer> unchained;
-    private final int lastChainedId;
-
-    private Orphans(Disk disk, List<Integer> ids, List<Integer> unchained, int lastChainedId) {
-        this.disk = disk;
-        this.ids = List.copyOf(ids);
-        this.unchained = List.copyOf(unchained);
-        this.lastChainedId = lastChainedId;
-    }
-
+record Orphans(Disk disk, List<Integer> ids, int lastChainedId) {
     /// Finds the orphans, and verifies that those after the end of the chain were never part of it.
     ///
     /// @throws DamagedFileException when one of them was. Then the chain was put back to an earlier
@@ -35,37 +22,28 @@ final class Orphans {
         int lastChainedId = chained.isEmpty() ? 0 : chained.getLast().id();
         List<Integer> ids = new ArrayList<>();
         List<Integer> unchained = new ArrayList<>();
-        if (!disk.exists(SegmentHeader.DIRECTORY)) {
-            return new Orphans(disk, ids, unchained, lastChainedId);
-        }
         Set<Integer> live = chained.stream().map(ChainedSegment::id).collect(Collectors.toSet());
-        for (String name : disk.list(SegmentHeader.DIRECTORY)) {
-            OptionalInt id = SegmentHeader.idOf(name);
-            if (id.isEmpty() || live.contains(id.getAsInt())) {
-                continue;
-            }
-            if (id.getAsInt() > lastChainedId) {
-                checkNeverChained(disk, store, id.getAsInt());
-                ids.add(id.getAsInt());
-            } else {
-                unchained.add(id.getAsInt());
+        for (int id : JournalFiles.idsOn(disk)) {
+            if (id > lastChainedId) {
+                checkNeverChained(disk, store, id);
+                ids.add(id);
+            } else if (!live.contains(id)) {
+                unchained.add(id);
             }
         }
-        return new Orphans(disk, ids, unchained, lastChainedId);
+        ids.addAll(unchained);
+        return new Orphans(disk, List.copyOf(ids), lastChainedId);
     }
 
     /// The highest id of a segment file that is in the chain or after its end.
     int highestId() {
-        return ids.stream().mapToInt(id -> id).max().orElse(lastChainedId);
+        return ids.stream().reduce(lastChainedId, Math::max);
     }
 
     /// Deletes all orphans. If a name comes back after a power cut, the next start finds it again.
     void delete() throws IOException {
         for (int id : ids) {
-            disk.delete(SegmentHeader.fileName(id));
-        }
-        for (int id : unchained) {
-            disk.delete(SegmentHeader.fileName(id));
+            disk.delete(JournalFiles.nameOf(id));
         }
     }
 
@@ -74,7 +52,7 @@ final class Orphans {
     /// header holds nothing else. A frame whose mark lies in its own segment was written after the
     /// segment joined the chain.
     static void checkNeverChained(Disk disk, UUID store, int id) throws IOException {
-        try (DiskFile file = disk.openToRead(SegmentHeader.fileName(id));
+        try (DiskFile file = disk.openToRead(JournalFiles.nameOf(id));
                 FileWindow window = new FileWindow(file, (int) Math.min(file.size(), Integer.MAX_VALUE))) {
             boolean whole = SegmentHeader.isWhole(file);
             FrameCodec codec = whole ? SegmentHeader.read(file, store, id).codec() : new FrameCodec(Salt.NONE);

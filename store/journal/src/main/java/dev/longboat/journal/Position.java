@@ -1,5 +1,7 @@
 package dev.longboat.journal;
 
+import dev.longboat.disk.DamagedFileException;
+
 /// A place in the journal: an offset in a segment. Positions are ordered as the bytes were written.
 /// Immutable.
 ///
@@ -18,6 +20,11 @@ public record Position(int segment, int offset) implements Comparable<Position> 
     /// Returns the position that is `bytes` further on in the same segment.
     public Position plus(int bytes) {
         return new Position(segment, offset + bytes);
+    }
+
+    /// Returns the exception that reports damage from here on.
+    public DamagedFileException damaged(String problem) {
+        return new DamagedFileException(JournalFiles.nameOf(segment), offset, problem);
     }
 
     /// Returns the position as one number, with the segment in the upper half. The numbers have the

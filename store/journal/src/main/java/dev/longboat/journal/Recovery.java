@@ -6,11 +6,9 @@ import dev.longboat.disk.DiskFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
 /// Reads a journal from the applied position on, passes every frame that is known to be synced to a
 /// visitor, and finds the tail. Changes nothing on disk (J5). Confined to the thread that opens the
@@ -43,16 +41,17 @@ final class Recovery {
     /// @return the tail of the last segment; empty when there is no segment
     Optional<Tail> replay(List<ChainedSegment> segments, Position from) throws IOException {
         check(segments, from);
-        @Nullable Tail tail = null;
+        Optional<Tail> tail = Optional.empty();
         for (ChainedSegment segment : segments) {
             if (segment.id() >= from.segment()) {
-                int start = segment.id() == from.segment()
-                        ? Math.max(from.offset(), SegmentHeader.BYTES)
-                        : SegmentHeader.BYTES;
-                tail = replay(segment, start);
+                int start = Math.max(segment.id() == from.segment() ? from.offset() : 0, SegmentHeader.BYTES);
+                try (Source source = open(segment)) {
+                    tail = segment.isOpen() ? Optional.of(survey(source, segment, start)) : Optional.empty();
+                    replay(source, segment, start, tail.map(Tail::keptTo).orElse(segment.end()));
+                }
             }
         }
-        return Optional.ofNullable(tail);
+        return tail;
     }
 
     /// Visits every frame of `segment` from `start` to `end`. Anything missing there is damage.
@@ -80,8 +79,8 @@ final class Recovery {
         boolean isCutInPadding = tail.fileBytes() < tail.end() && tail.fileBytes() % SECTOR_BYTES != 0;
         if (isCutInPadding || (tail.left().isPresent() && !isTorn(tail))) {
             visitor.beforeDamagedEndIsCut(tail.left()
-                    .orElseGet(() ->
-                            new CutTail(SegmentHeader.fileName(tail.segment().id()), (int) tail.fileBytes(), 0)));
+                    .orElseGet(
+                            () -> new CutTail(JournalFiles.nameOf(tail.segment().id()), (int) tail.fileBytes(), 0)));
         }
     }
 
@@ -139,40 +138,17 @@ final class Recovery {
         }
         int lastId = segments.isEmpty() ? 0 : segments.getLast().id();
         if (from.segment() > lastId) {
-            throw new DamagedFileException(
-                    SegmentHeader.fileName(from.segment()),
-                    from.offset(),
-                    "applied position is beyond the last segment " + lastId);
-        }
-    }
-
-    private @Nullable Tail replay(ChainedSegment segment, int start) throws IOException {
-        try (Source source = open(segment)) {
-            if (!segment.isOpen()) {
-                replay(source, segment, start, segment.end());
-                return null;
-            }
-            Tail tail = survey(source, segment, start);
-            replay(source, segment, start, tail.keptTo());
-            return tail;
+            throw from.damaged("applied position is beyond the last segment " + lastId);
         }
     }
 
     private Source open(ChainedSegment segment) throws IOException {
-        String name = SegmentHeader.fileName(segment.id());
-        DiskFile file;
-        try {
-            file = disk.openToRead(name);
-        } catch (NoSuchFileException e) {
-            DamagedFileException missing = new DamagedFileException(name, 0, "the segment's file is missing");
-            missing.initCause(e);
-            throw missing;
-        }
+        DiskFile file = JournalFiles.open(disk, segment.id(), false);
         try {
             SegmentHeader header = SegmentHeader.read(file, store, segment.id());
             if (header.generation() != segment.generation()) {
-                throw new DamagedFileException(
-                        name, 0, "is of generation " + header.generation() + ", not " + segment.generation());
+                throw new Position(segment.id(), 0)
+                        .damaged("is of generation " + header.generation() + ", not " + segment.generation());
             }
             return new Source(file, header.codec());
         } catch (IOException e) {
@@ -220,13 +196,9 @@ final class Recovery {
         }
         FileWindow window = new FileWindow(file, end);
         try (FrameScanner scanner = source.scanner(window, segment, start)) {
+            String proof = "frames end at byte " + end;
             while (scanner.offset() < end) {
-                switch (scanner.next()) {
-                    case Frame frame -> show(file, frame, scanner);
-                    case NoFrame damage ->
-                        throw new DamagedFileException(
-                                file.name(), damage.offset(), damage.reason() + "; frames end at byte " + end);
-                }
+                show(file, scanner.nextWhole(proof), scanner);
             }
             if (scanner.offset() != end || scanner.insideBatch()) {
                 throw new DamagedFileException(
@@ -236,14 +208,8 @@ final class Recovery {
     }
 
     private void show(DiskFile file, Frame frame, FrameScanner scanner) throws IOException {
-        FrameHead head = frame.head();
-        switch (head.type()) {
-            case MARK -> {}
-            case EXTENT, CHUNK, MAP, TRUNCATION, ENTRY -> {
-                if (follow(order, file, frame)) {
-                    visitor.frame(head, frame.payloadAt(), frame.generation(), scanner.payload());
-                }
-            }
+        if (frame.head().type() != FrameType.MARK && follow(order, file, frame)) {
+            visitor.frame(frame.head(), frame.payloadAt(), frame.generation(), scanner.payload());
         }
     }
 
@@ -252,11 +218,7 @@ final class Recovery {
     /// @return false when the index was seen before
     private static boolean follow(IndexOrder along, DiskFile file, Frame frame) throws DamagedFileException {
         FrameHead head = frame.head();
-        if (head.type() != FrameType.ENTRY) {
-            along.follow(head);
-            return true;
-        }
-        return switch (along.step(head.group(), head.index())) {
+        return switch (along.step(head)) {
             case SEEN -> false;
             case NEXT -> {
                 along.follow(head);

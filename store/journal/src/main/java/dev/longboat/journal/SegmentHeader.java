@@ -8,12 +8,10 @@ import dev.longboat.disk.ForeignFormatException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.OptionalInt;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
-/// The first block of a segment's file, and the file's name. Little-endian, except for the store's
-/// id and the salt. Immutable.
+/// The first block of a segment's file. Little-endian, except for the store's id and the salt.
+/// Immutable.
 ///
 ///      0           8         12        16                 32        36        40        44
 ///     +-----------+---------+---------+------------------+---------+---------+---------+------+
@@ -35,7 +33,6 @@ import java.util.regex.Pattern;
 record SegmentHeader(UUID store, int segment, int generation, int segmentBytes, Salt salt) {
     static final int BYTES = Disk.BLOCK_BYTES;
     static final int FORMAT_VERSION = 1;
-    static final String DIRECTORY = "journal";
 
     private static final long MAGIC = 0x4c_4e_52_55_4f_4a_42_4cL; // "LBJOURNL", read little-endian
     private static final int VERSION_OFFSET = 8;
@@ -46,28 +43,6 @@ record SegmentHeader(UUID store, int segment, int generation, int segmentBytes, 
     private static final int SEGMENT_BYTES_OFFSET = 40;
     private static final int SALT_OFFSET = 48;
     private static final int CRC_OFFSET = BYTES - Integer.BYTES;
-
-    private static final String SUFFIX = ".seg";
-    private static final int NAME_DIGITS = 8;
-    private static final Pattern NAME = Pattern.compile("\\d{8,10}\\" + SUFFIX);
-
-    /// Returns the name of the file of segment `id`, below the root.
-    static String fileName(int id) {
-        String digits = Integer.toString(id);
-        return DIRECTORY + "/" + "0".repeat(Math.max(0, NAME_DIGITS - digits.length())) + digits + SUFFIX;
-    }
-
-    /// Returns the id of the segment whose file is called `name` in [#DIRECTORY], or nothing when
-    /// it is not the name of a segment's file.
-    static OptionalInt idOf(String name) {
-        if (!NAME.matcher(name).matches()) {
-            return OptionalInt.empty();
-        }
-        long id = Long.parseLong(name.substring(0, name.length() - SUFFIX.length()));
-        return id > 0 && id <= Integer.MAX_VALUE && fileName((int) id).endsWith("/" + name)
-                ? OptionalInt.of((int) id)
-                : OptionalInt.empty();
-    }
 
     /// Returns the codec for the heads of this segment's frames.
     FrameCodec codec() {
@@ -93,10 +68,7 @@ record SegmentHeader(UUID store, int segment, int generation, int segmentBytes, 
 
     /// Whether `file` begins with a header whose checksum is right.
     static boolean isWhole(DiskFile file) throws IOException {
-        if (file.size() < BYTES) {
-            return false;
-        }
-        return isWhole(block(file));
+        return file.size() >= BYTES && isWhole(block(file));
     }
 
     private static boolean isWhole(ByteBuffer block) {
@@ -119,16 +91,13 @@ record SegmentHeader(UUID store, int segment, int generation, int segmentBytes, 
             throw new ForeignFormatException(file.name() + " has journal format " + version + ", this build reads "
                     + FORMAT_VERSION + "; open the store with the build that wrote it");
         }
+        ByteBuffer bigEndian = block.duplicate().order(ByteOrder.BIG_ENDIAN);
         return new SegmentHeader(
-                new UUID(
-                        Long.reverseBytes(block.getLong(STORE_OFFSET)),
-                        Long.reverseBytes(block.getLong(STORE_OFFSET + Long.BYTES))),
+                new UUID(bigEndian.getLong(STORE_OFFSET), bigEndian.getLong(STORE_OFFSET + Long.BYTES)),
                 block.getInt(SEGMENT_OFFSET),
                 block.getInt(GENERATION_OFFSET),
                 block.getInt(SEGMENT_BYTES_OFFSET),
-                new Salt(
-                        Long.reverseBytes(block.getLong(SALT_OFFSET)),
-                        Long.reverseBytes(block.getLong(SALT_OFFSET + Long.BYTES))));
+                new Salt(bigEndian.getLong(SALT_OFFSET), bigEndian.getLong(SALT_OFFSET + Long.BYTES)));
     }
 
     private static ByteBuffer block(DiskFile file) throws IOException {

@@ -43,7 +43,7 @@ final class SegmentReaders implements Closeable {
     /// Does the same without an open file. The checksum stands in for the segment's header.
     void readWithReserve(Pointer pointer, ByteBuffer target) throws IOException {
         int start = target.position();
-        String name = SegmentHeader.fileName(pointer.segment());
+        String name = JournalFiles.nameOf(pointer.segment());
         disk.readWithReserve(name, target.slice(start, pointer.length()), pointer.offset());
         verify(pointer, target, start);
         target.position(start + pointer.length());
@@ -144,10 +144,8 @@ final class SegmentReaders implements Closeable {
     }
 
     static DamagedFileException damaged(Pointer pointer, String problem) {
-        return new DamagedFileException(
-                SegmentHeader.fileName(pointer.segment()),
-                pointer.offset(),
-                problem + "; expected " + pointer.length() + " bytes of generation " + pointer.generation()
+        return pointer.position()
+                .damaged(problem + "; expected " + pointer.length() + " bytes of generation " + pointer.generation()
                         + " that sum to " + FrameCodec.hex(pointer.crc32c()));
     }
 }

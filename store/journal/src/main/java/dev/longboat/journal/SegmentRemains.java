@@ -36,7 +36,7 @@ public final class SegmentRemains {
 
     /// Returns the store that the header of a segment names; empty if that is damaged.
     public static Optional<UUID> storeOf(Disk disk, int segment) throws IOException {
-        try (DiskFile file = disk.openToRead(SegmentHeader.fileName(segment))) {
+        try (DiskFile file = disk.openToRead(JournalFiles.nameOf(segment))) {
             return SegmentHeader.isWhole(file)
                     ? Optional.of(SegmentHeader.read(file).store())
                     : Optional.empty();
@@ -50,7 +50,7 @@ public final class SegmentRemains {
     ///     shows that they were synced
     public static int read(Disk disk, int segment, int end, Visitor visitor) throws IOException {
         boolean isOpen = end == ChainedSegment.OPEN;
-        try (DiskFile file = disk.openToRead(SegmentHeader.fileName(segment));
+        try (DiskFile file = disk.openToRead(JournalFiles.nameOf(segment));
                 FileWindow window =
                         new FileWindow(file, (int) Math.min(file.size(), isOpen ? Integer.MAX_VALUE : end))) {
             return new SegmentRemains(window, segment).read(end, visitor);

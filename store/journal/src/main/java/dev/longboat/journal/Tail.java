@@ -28,7 +28,7 @@ record Tail(ChainedSegment segment, int keptTo, int end, int contentEnd, long fi
     /// written when the process ended, or one that has been damaged since.
     Optional<CutTail> left() {
         return contentEnd > end
-                ? Optional.of(new CutTail(SegmentHeader.fileName(segment.id()), end, contentEnd - end))
+                ? Optional.of(new CutTail(JournalFiles.nameOf(segment.id()), end, contentEnd - end))
                 : Optional.empty();
     }
 
@@ -41,7 +41,7 @@ record Tail(ChainedSegment segment, int keptTo, int end, int contentEnd, long fi
     /// the chain says that the segment ends there. A file with a second name is not cut, because
     /// both names share its bytes.
     void cut(Disk disk) throws IOException {
-        String name = SegmentHeader.fileName(segment.id());
+        String name = JournalFiles.nameOf(segment.id());
         if (fileBytes > keptTo && disk.linkCount(name) == 1) {
             try (DiskFile file = disk.openToWrite(name, WriteMode.BUFFERED)) {
                 file.truncate(keptTo);

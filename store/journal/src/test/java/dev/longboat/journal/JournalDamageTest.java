@@ -157,7 +157,7 @@ class JournalDamageTest {
         disk.atRest().put("journal/00000007.seg", new byte[0]);
         disk.atRest().put("journal/notes.txt", new byte[10]);
         open(disk, new Replayed()).close();
-        assertThat(disk.list(SegmentHeader.DIRECTORY)).containsExactly("00000001.seg", "00000008.seg", "notes.txt");
+        assertThat(disk.list(JournalFiles.DIRECTORY)).containsExactly("00000001.seg", "00000008.seg", "notes.txt");
     }
 
     @Test

@@ -70,7 +70,7 @@ class JournalFaultTest {
         for (int nth = 1; ; nth++) {
             SimDisk disk = new SimDisk();
             Fault fault =
-                    Fault.nth(CallKind.SYNC, nth, new FaultEffect.LostSync()).under(SegmentHeader.DIRECTORY);
+                    Fault.nth(CallKind.SYNC, nth, new FaultEffect.LostSync()).under(JournalFiles.DIRECTORY);
             disk.plan(fault);
             Promises promises = new Promises();
             Disk used = new SyncingDisk(disk);

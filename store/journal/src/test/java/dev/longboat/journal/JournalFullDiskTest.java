@@ -138,7 +138,7 @@ class JournalFullDiskTest {
             int roomForTheMark = journal.durable().offset() + Disk.BLOCK_BYTES;
             disk.capacityBytes(roomForTheMark);
             assertThatThrownBy(() -> journal.begin(OPTIONS.frameBytesMax())).isInstanceOf(DiskFullException.class);
-            assertThat(disk.list(SegmentHeader.DIRECTORY)).containsExactly("00000001.seg");
+            assertThat(disk.list(JournalFiles.DIRECTORY)).containsExactly("00000001.seg");
             disk.capacityBytes(roomForTheMark + Disk.BLOCK_BYTES);
             append(journal, ++index, 100);
             journal.sync();
@@ -165,7 +165,7 @@ class JournalFullDiskTest {
                 try {
                     append(journal, next, 5000);
                 } catch (DiskFullException e) {
-                    assertThat(disk.list(SegmentHeader.DIRECTORY)).containsExactly("00000001.seg");
+                    assertThat(disk.list(JournalFiles.DIRECTORY)).containsExactly("00000001.seg");
                     disk.clearFaults();
                     append(journal, next, 5000);
                 }

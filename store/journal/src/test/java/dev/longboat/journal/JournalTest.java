@@ -85,7 +85,7 @@ class JournalTest {
             }
         }
         for (ChainedSegment segment : chain.segments()) {
-            try (DiskFile file = disk.openToRead(SegmentHeader.fileName(segment.id()))) {
+            try (DiskFile file = disk.openToRead(JournalFiles.nameOf(segment.id()))) {
                 sizes.add(SegmentHeader.read(file).segmentBytes());
             }
         }
@@ -290,8 +290,8 @@ class JournalTest {
         for (int i = 0; i < 10; i++) {
             assertThat(replay().indexes()).containsExactly(1L, 2L);
         }
-        assertThat(disk.list(SegmentHeader.DIRECTORY)).hasSize(chain.segments().size());
-        assertThat(disk.crash(CrashChoice.dropAll()).list(SegmentHeader.DIRECTORY))
+        assertThat(disk.list(JournalFiles.DIRECTORY)).hasSize(chain.segments().size());
+        assertThat(disk.crash(CrashChoice.dropAll()).list(JournalFiles.DIRECTORY))
                 .hasSize(chain.segments().size());
     }
 

@@ -52,9 +52,9 @@ class JournalValuesTest {
 
     @Test
     void fileName_andId_belongToEachOther() {
-        assertThat(SegmentHeader.fileName(17)).isEqualTo("journal/00000017.seg");
-        assertThat(SegmentHeader.idOf("00000017.seg")).hasValue(17);
-        assertThat(SegmentHeader.idOf("2147483647.seg")).hasValue(Integer.MAX_VALUE);
+        assertThat(JournalFiles.nameOf(17)).isEqualTo("journal/00000017.seg");
+        assertThat(JournalFiles.idOf("00000017.seg")).hasValue(17);
+        assertThat(JournalFiles.idOf("2147483647.seg")).hasValue(Integer.MAX_VALUE);
         for (String name : new String[] {
             "00000000.seg",
             "17.seg",
@@ -64,7 +64,7 @@ class JournalValuesTest {
             "0000001x.seg",
             "00000017.tbl"
         }) {
-            assertThat(SegmentHeader.idOf(name)).describedAs(name).isEmpty();
+            assertThat(JournalFiles.idOf(name)).describedAs(name).isEmpty();
         }
     }
 

@@ -92,7 +92,7 @@ enum PlantedBug {
                         super.syncDirectory(directory);
                         if (due) {
                             due = false;
-                            super.syncDirectory(SegmentHeader.DIRECTORY);
+                            super.syncDirectory(JournalFiles.DIRECTORY);
                         }
                     } else {
                         due = true;

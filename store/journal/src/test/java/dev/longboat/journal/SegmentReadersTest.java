@@ -32,7 +32,7 @@ final class SegmentReadersTest {
     private Pointer write(int segment) {
         device.atRest()
                 .put(
-                        SegmentHeader.fileName(segment),
+                        JournalFiles.nameOf(segment),
                         ByteBuffer.allocate(END).put(SegmentHeader.BYTES, VALUE).array());
         return new Pointer(
                 segment, 1, SegmentHeader.BYTES, VALUE.length, Crc32c.of(ByteBuffer.wrap(VALUE), 0, VALUE.length));

@@ -8,9 +8,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /// Encodes and decodes the payloads of manifest records, which are specified in
 /// `docs/formats/manifest.md`. A payload is little-endian and has a first byte that names its kind,
@@ -37,59 +38,39 @@ public final class ManifestCodec {
     private ManifestCodec() {}
 
     public static ByteBuffer encode(ManifestEdit edit) {
-        return switch (edit) {
-            case ManifestEdit.Whole whole -> encode(whole.state());
-            case ManifestEdit.Chained chained -> {
-                ByteBuffer target =
-                        begin(CHAINED, Integer.BYTES + SEGMENT_BYTES).putInt(chained.endOfLast());
-                put(target, chained.next());
-                yield target.flip();
+        ByteBuffer payload = switch (edit) {
+            case ManifestEdit.Whole(ManifestState state) -> whole(state);
+            case ManifestEdit.Chained(int endOfLast, ChainedSegment next) ->
+                put(begin(CHAINED, Integer.BYTES + SEGMENT_BYTES).putInt(endOfLast), next);
+            case ManifestEdit.Flushed(ManifestState.TableEntry table, Applied applied) ->
+                put(put(begin(FLUSHED, applied, TABLE_BYTES + APPLIED_BYTES_MAX), table), applied);
+            case ManifestEdit.Merged(List<Long> replaced, List<ManifestState.TableEntry> tables) -> {
+                int bytes = 2 * Integer.BYTES + replaced.size() * Long.BYTES + tables.size() * TABLE_BYTES;
+                yield putAll(putAll(begin(MERGED, bytes), replaced, ByteBuffer::putLong), tables, ManifestCodec::put);
             }
-            case ManifestEdit.Flushed flushed -> {
-                ByteBuffer target = begin(FLUSHED, flushed.applied(), TABLE_BYTES + APPLIED_BYTES_MAX);
-                put(target, flushed.table());
-                put(target, flushed.applied());
-                yield target.flip();
-            }
-            case ManifestEdit.Merged merged -> {
-                int count = merged.replaced().size();
-                int tables = merged.tables().size();
-                ByteBuffer target = begin(MERGED, 2 * Integer.BYTES + count * Long.BYTES + tables * TABLE_BYTES);
-                target.putInt(count);
-                merged.replaced().forEach(target::putLong);
-                target.putInt(tables);
-                merged.tables().forEach(table -> put(target, table));
-                yield target.flip();
-            }
-            case ManifestEdit.Retired retired -> {
-                int count = retired.segments().size();
-                ByteBuffer target = begin(RETIRED, Integer.BYTES + count * Integer.BYTES);
-                target.putInt(count);
-                retired.segments().forEach(target::putInt);
-                yield target.flip();
-            }
+            case ManifestEdit.Retired(List<Integer> segments) ->
+                putAll(begin(RETIRED, (1 + segments.size()) * Integer.BYTES), segments, ByteBuffer::putInt);
         };
+        return payload.flip();
     }
 
-    private static ByteBuffer encode(ManifestState state) {
-        Past past = state.past();
-        ByteBuffer target = begin(
-                STATE,
-                state.applied(),
-                APPLIED_BYTES_MAX
-                        + 24
-                        + past.restorations().size() * RESTORATION_BYTES
-                        + state.segments().size() * SEGMENT_BYTES
-                        + state.tables().size() * TABLE_BYTES);
-        put(target, state.applied());
-        target.putInt(past.restorations().size());
-        past.restorations().forEach(restoration -> put(target, restoration));
-        target.putInt(state.nextSegment()).putLong(state.nextTable());
-        target.putInt(state.segments().size());
-        state.segments().forEach(segment -> put(target, segment));
-        target.putInt(state.tables().size());
-        state.tables().forEach(table -> put(target, table));
-        return target.flip();
+    private static ByteBuffer whole(ManifestState state) {
+        List<Restoration> restorations = state.past().restorations();
+        int listBytes = restorations.size() * RESTORATION_BYTES
+                + state.segments().size() * SEGMENT_BYTES
+                + state.tables().size() * TABLE_BYTES;
+        ByteBuffer target = put(begin(STATE, state.applied(), APPLIED_BYTES_MAX + 24 + listBytes), state.applied());
+        putAll(target, restorations, ManifestCodec::put)
+                .putInt(state.nextSegment())
+                .putLong(state.nextTable());
+        return putAll(putAll(target, state.segments(), ManifestCodec::put), state.tables(), ManifestCodec::put);
+    }
+
+    /// Writes a count, and then each element.
+    private static <T> ByteBuffer putAll(ByteBuffer target, List<T> all, BiConsumer<ByteBuffer, T> one) {
+        target.putInt(all.size());
+        all.forEach(each -> one.accept(target, each));
+        return target;
     }
 
     /// Returns the edit that a payload contains.
@@ -126,34 +107,35 @@ public final class ManifestCodec {
         target.putLong(restoration.backup()).putLong(restoration.resumed()).putLong(restoration.atMillis());
     }
 
-    private static void put(ByteBuffer target, ChainedSegment segment) {
-        target.putInt(segment.id()).putInt(segment.generation()).putInt(segment.end());
+    private static ByteBuffer put(ByteBuffer target, ChainedSegment segment) {
+        return target.putInt(segment.id()).putInt(segment.generation()).putInt(segment.end());
     }
 
-    private static void put(ByteBuffer target, ManifestState.TableEntry table) {
+    private static ByteBuffer put(ByteBuffer target, ManifestState.TableEntry table) {
         target.putLong(table.id()).putLong(table.fileBytes()).putLong(table.rows());
         target.putLong(table.revisionMin()).putLong(table.revisionMax()).putInt(table.footerCrc32c());
         target.putLong(table.run()).putLong(table.horizon());
-        target.putLong(table.history().shadowing()).putLong(table.history().removals());
+        return target.putLong(table.history().shadowing())
+                .putLong(table.history().removals());
     }
 
-    private static void put(ByteBuffer target, Applied applied) {
+    private static ByteBuffer put(ByteBuffer target, Applied applied) {
+        Totals totals = applied.totals();
         target.putLong(applied.position().packed()).putLong(applied.index()).putLong(applied.revision());
-        put(target, applied.totals());
+        target.putLong(totals.commitTime())
+                .putLong(totals.keys())
+                .putLong(totals.puts())
+                .putLong(totals.deletes());
         target.putLong(applied.horizon());
         SettingsCodec.encode(target, applied.settings());
         if (hasTrimState(applied)) {
             applied.trimState().encode(target);
         }
+        return target;
     }
 
     private static boolean hasTrimState(Applied applied) {
         return !applied.trimState().equals(TrimState.NONE);
-    }
-
-    private static void put(ByteBuffer target, Totals totals) {
-        target.putLong(totals.commitTime()).putLong(totals.keys());
-        target.putLong(totals.puts()).putLong(totals.deletes());
     }
 
     /// A payload being read. Confined to one thread.
@@ -162,7 +144,8 @@ public final class ManifestCodec {
             int kind = source.get();
             return switch (kind) {
                 case CHAINED -> new ManifestEdit.Chained(source.getInt(), segment());
-                case MERGED -> new ManifestEdit.Merged(many(Long.BYTES, source::getLong), tables());
+                case MERGED ->
+                    new ManifestEdit.Merged(many(Long.BYTES, source::getLong), many(TABLE_BYTES, this::table));
                 case RETIRED -> new ManifestEdit.Retired(many(Integer.BYTES, source::getInt));
                 default -> editWithApplied(kind);
             };
@@ -189,15 +172,12 @@ public final class ManifestCodec {
             int nextSegment = source.getInt();
             long nextTable = source.getLong();
             List<ChainedSegment> segments = many(SEGMENT_BYTES, this::segment);
-            return new ManifestState(segments, tables(), applied, past, nextSegment, nextTable, 0);
+            return new ManifestState(
+                    segments, many(TABLE_BYTES, this::table), applied, past, nextSegment, nextTable, 0);
         }
 
         private Restoration restoration() {
             return new Restoration(source.getLong(), source.getLong(), source.getLong());
-        }
-
-        private List<ManifestState.TableEntry> tables() {
-            return many(TABLE_BYTES, this::table);
         }
 
         private ChainedSegment segment() {
@@ -234,11 +214,7 @@ public final class ManifestCodec {
             if (count < 0 || (long) count * bytesEach > source.remaining()) {
                 throw new BufferUnderflowException();
             }
-            List<T> all = new ArrayList<>(count);
-            for (int i = 0; i < count; i++) {
-                all.add(one.get());
-            }
-            return all;
+            return IntStream.range(0, count).mapToObj(_ -> one.get()).toList();
         }
     }
 }

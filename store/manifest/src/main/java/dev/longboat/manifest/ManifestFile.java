@@ -182,14 +182,11 @@ public final class ManifestFile {
     }
 
     static boolean isRecord(ByteBuffer bytes, int at, long number, long sequence) {
-        if (at + RECORD_HEAD_BYTES > bytes.limit()) {
-            return false;
-        }
-        int length = bytes.getInt(at + Integer.BYTES);
-        if (length <= 0 || length > PAYLOAD_BYTES_MAX || length > bytes.limit() - at - RECORD_HEAD_BYTES) {
-            return false;
-        }
-        return bytes.getLong(at + 2 * Integer.BYTES) == sequence
+        int room = bytes.limit() - at - RECORD_HEAD_BYTES;
+        int length = room > 0 ? bytes.getInt(at + Integer.BYTES) : 0;
+        return length > 0
+                && length <= Math.min(PAYLOAD_BYTES_MAX, room)
+                && bytes.getLong(at + 2 * Integer.BYTES) == sequence
                 && bytes.getInt(at) == recordCrc(number, bytes.slice(at, RECORD_HEAD_BYTES + length));
     }
 

@@ -21,8 +21,8 @@ import java.util.UUID;
 public final class ManifestRemains {
     private final List<DamagedFileException> faults = new ArrayList<>();
     private final Map<Long, ManifestState.TableEntry> entries = new HashMap<>();
-    private Optional<ManifestState> state = Optional.empty();
-    private Optional<Applied> applied = Optional.empty();
+    private ManifestState state = ManifestState.EMPTY;
+    private Applied applied = ManifestState.EMPTY.applied();
     private OptionalLong features = OptionalLong.empty();
     private int lastSegment;
 
@@ -58,12 +58,12 @@ public final class ManifestRemains {
     /// from a backup. That stands in for the records up to it, and those after it count as lost.
     public static ManifestRemains read(Disk disk, UUID store, ManifestState known) throws IOException {
         ManifestRemains remains = read(disk, store);
-        remains.state = Optional.of(known);
+        remains.state = known;
         remains.isWhole = false;
         remains.claimedTables = Optional.empty();
         if (known.applied().revision() >= remains.applied().revision()
                 && known.applied().index() >= remains.applied().index()) {
-            remains.applied = Optional.of(known.applied());
+            remains.applied = known.applied();
         }
         known.tables().forEach(table -> remains.entries.put(table.id(), table));
         remains.lastSegment =
@@ -131,14 +131,14 @@ public final class ManifestRemains {
 
     private void take(ManifestEdit edit) {
         if (edit instanceof ManifestEdit.Whole(ManifestState whole)) {
-            state = Optional.of(whole);
-            applied = Optional.of(whole.applied());
+            state = whole;
+            applied = whole.applied();
             isWhole = true;
         } else if (isWhole) {
-            state = state.map(before -> before.after(edit));
+            state = state.after(edit);
         }
         if (edit instanceof ManifestEdit.Flushed flushed) {
-            applied = Optional.of(flushed.applied());
+            applied = flushed.applied();
         }
         added(edit).forEach(table -> entries.put(table.id(), table));
         claim(edit);
@@ -181,7 +181,7 @@ public final class ManifestRemains {
     /// Returns the newest state that is known in full, without its features. If there is none, that
     /// is the state of a new store.
     public ManifestState state() {
-        return state.orElse(ManifestState.EMPTY);
+        return state;
     }
 
     /// Whether the records, the damaged ones too, list just these tables. Damage that changes the
@@ -197,7 +197,7 @@ public final class ManifestRemains {
 
     /// Returns how far the tables reach by the newest whole record that says so.
     public Applied applied() {
-        return applied.orElse(ManifestState.EMPTY.applied());
+        return applied;
     }
 
     /// Returns all tables that whole records have named, by their ids.

@@ -4,6 +4,7 @@ import dev.longboat.api.StoreSettings;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.journal.ChainedSegment;
+import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Position;
 import dev.longboat.rows.EntryCodec;
 import dev.longboat.rows.TrimState;
@@ -12,6 +13,7 @@ import dev.longboat.table.TableSummary;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// The files that are live according to the manifest, and how far they reach. Immutable.
@@ -167,20 +169,20 @@ public record ManifestState(
     /// backup. All changes must be in tables.
     public ManifestState movedOn(long revisions, long atMillis) {
         long resumed = Math.addExact(applied.revision(), revisions);
-        Restoration restoration = new Restoration(applied.revision(), resumed, atMillis);
-        return new ManifestState(
-                segments,
-                tables,
-                applied.at(resumed),
-                revisions == 0 ? past : past.after(restoration),
-                nextSegment,
-                nextTable,
-                features);
+        Past later = revisions == 0 ? past : past.after(new Restoration(applied.revision(), resumed, atMillis));
+        return new ManifestState(segments, tables, applied.at(resumed), later, nextSegment, nextTable, features);
     }
 
     /// How many bytes all tables take together.
     public long tableBytes() {
         return tables.stream().mapToLong(TableEntry::fileBytes).sum();
+    }
+
+    /// Returns the live segment whose file has this name.
+    public Optional<ChainedSegment> segment(String file) {
+        return segments.stream()
+                .filter(it -> JournalFiles.nameOf(it.id()).equals(file))
+                .findAny();
     }
 
     /// Returns this state after the tables have been found to reach further, though none of them is
@@ -204,20 +206,17 @@ public record ManifestState(
     }
 
     private ManifestState afterFlushed(ManifestEdit.Flushed flushed) {
-        List<TableEntry> all = new ArrayList<>(tables.size() + 1);
-        all.add(flushed.table());
-        all.addAll(tables);
+        List<TableEntry> all = new ArrayList<>(tables);
+        all.addFirst(flushed.table());
         return new ManifestState(
                 segments, all, flushed.applied(), past, nextSegment, after(List.of(flushed.table())), features);
     }
 
     private ManifestState afterMerged(ManifestEdit.Merged merged) {
         Set<Long> replaced = new HashSet<>(merged.replaced());
-        if (replaced.isEmpty()
-                || tables.stream()
-                                .filter(table -> replaced.contains(table.id()))
-                                .count()
-                        != replaced.size()) {
+        long found =
+                tables.stream().filter(table -> replaced.contains(table.id())).count();
+        if (replaced.isEmpty() || found != replaced.size()) {
             throw new IllegalArgumentException("tables " + merged.replaced() + " are not all among " + tables);
         }
         List<TableEntry> left =

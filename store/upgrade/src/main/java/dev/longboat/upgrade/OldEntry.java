@@ -1,7 +1,6 @@
 package dev.longboat.upgrade;
 
 import dev.longboat.disk.DamagedFileException;
-import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.rows.Change;
@@ -73,7 +72,7 @@ final class OldEntry {
 
     /// Returns an exception that names the place of this entry.
     DamagedFileException damaged(String problem) {
-        return new DamagedFileException(JournalFiles.nameOf(at.segment()), at.offset(), problem);
+        return at.damaged(problem);
     }
 
     private List<Effect> effects(int transactions, long baseRevision) {

@@ -1,6 +1,5 @@
 package dev.longboat.upgrade;
 
-import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
@@ -61,7 +60,9 @@ final class OldJournal {
         if (index <= applied.index()) {
             return;
         }
-        checkFollows(index, encoded);
+        if (index != applied.index() + 1) {
+            throw encoded.damaged("entry " + index + " follows entry " + applied.index());
+        }
         OldEntry.Contents entry = encoded.decode();
         long revision = applied.revision();
         long horizon = applied.horizon();
@@ -74,12 +75,6 @@ final class OldJournal {
         applied = new Applied(applied.position(), index, revision, totals, horizon, applied.settings());
         if (batchBytes >= BATCH_BYTES) {
             flush();
-        }
-    }
-
-    private void checkFollows(long index, OldEntry entry) throws DamagedFileException {
-        if (index != applied.index() + 1) {
-            throw entry.damaged("entry " + index + " follows entry " + applied.index());
         }
     }
 

@@ -1,25 +1,28 @@
 package dev.longboat.upgrade;
 
+import dev.longboat.api.internal.StoreReport;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
+import dev.longboat.journal.Position;
 import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestFile;
 import dev.longboat.manifest.ManifestState;
+import dev.longboat.rows.Change;
 import dev.longboat.rows.RowCodec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /// The files of a store in the older format, which it only reads. Immutable.
 ///
@@ -92,6 +95,33 @@ record OldStore(Disk disk, UUID id, OldManifest manifest, ManifestState live) {
         return bytes.get();
     }
 
+    /// Does what [Upgrade#inspect] says.
+    StoreReport inspect(Consumer<String> progress) throws IOException {
+        try (OldValues values = new OldValues(this)) {
+            AtomicLong checked = new AtomicLong();
+            SortedRows.Visitor check = (key, change) -> {
+                if (change instanceof Change.Put put) {
+                    try {
+                        checked.addAndGet(values.check(put) ? 1 : 0);
+                    } catch (DamagedFileException e) {
+                        var _ = values.substitute(key, put, e);
+                    }
+                }
+            };
+            long rows = 0;
+            for (OldTable table : tables()) {
+                table.forEach(check);
+                rows += table.entry().rows();
+                progress.accept(table.name() + "  " + table.entry().rows() + " rows");
+            }
+            long revision = replay(batch -> batch.forEach(check)).revision();
+            progress.accept(JournalFiles.DIRECTORY + "  up to revision " + revision);
+            List<String> _ = leftovers();
+            return new StoreReport(
+                    List.of(), live.segments().size(), live.tables().size(), rows, checked.get(), 0, revision);
+        }
+    }
+
     /// Returns the names of the segments and tables that the manifest does not list. A crash of the
     /// store or of an upgrade has left them.
     ///
@@ -101,17 +131,16 @@ record OldStore(Disk disk, UUID id, OldManifest manifest, ManifestState live) {
         live.segments().forEach(segment -> listed.add(JournalFiles.nameOf(segment.id())));
         tables().forEach(table -> listed.add(table.name()));
         List<String> leftovers = new ArrayList<>();
-        for (String name : list(JournalFiles.DIRECTORY)) {
-            OptionalInt segment = JournalFiles.idOf(name);
-            if (segment.isPresent() && !listed.contains(JournalFiles.nameOf(segment.getAsInt()))) {
-                checkNotNewer(segment.getAsInt());
-                leftovers.add(JournalFiles.nameOf(segment.getAsInt()));
+        for (int segment : JournalFiles.idsOn(disk)) {
+            if (!listed.contains(JournalFiles.nameOf(segment))) {
+                checkNotNewer(segment);
+                leftovers.add(JournalFiles.nameOf(segment));
             }
         }
-        list(TABLES).stream()
-                .map(name -> TABLES + "/" + name)
-                .filter(name -> !listed.contains(name))
-                .forEach(leftovers::add);
+        if (disk.exists(TABLES)) {
+            disk.list(TABLES).forEach(name -> leftovers.add(TABLES + "/" + name));
+        }
+        leftovers.removeIf(listed::contains);
         return leftovers;
     }
 
@@ -123,15 +152,9 @@ record OldStore(Disk disk, UUID id, OldManifest manifest, ManifestState live) {
         try (OldSegment file = new OldSegment(disk, id, new ChainedSegment(segment, 1, ChainedSegment.OPEN))) {
             int mark = file.highestMark(JournalFiles.FIRST_FRAME_OFFSET);
             if (mark > 0) {
-                throw new DamagedFileException(
-                        JournalFiles.nameOf(segment),
-                        mark,
-                        "the manifest does not know this segment: it was put back to an earlier state");
+                throw new Position(segment, mark)
+                        .damaged("the manifest does not know this segment: it was put back to an earlier state");
             }
         }
-    }
-
-    private List<String> list(String directory) throws IOException {
-        return disk.exists(directory) ? disk.list(directory) : List.of();
     }
 }

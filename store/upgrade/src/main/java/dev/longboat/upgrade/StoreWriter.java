@@ -5,16 +5,23 @@ import dev.longboat.disk.Disk;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.ManifestState;
+import dev.longboat.rows.Change;
+import dev.longboat.rows.Moment;
+import dev.longboat.rows.RowCodec;
+import dev.longboat.rows.Stored;
 import dev.longboat.table.BlockCache;
 import dev.longboat.table.Table;
 import dev.longboat.table.TableSummary;
 import dev.longboat.table.TableWriter;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// Writes the rows and values of an old store to new tables and segments, and reads them back.
 ///
@@ -50,22 +57,17 @@ final class StoreWriter implements Closeable {
         Map<Long, Long> runs = new HashMap<>();
         for (OldTable table : old.tables()) {
             ManifestState.TableEntry entry = table.entry();
-            ManifestState.TableEntry copy = copy(table, runs.computeIfAbsent(entry.run(), _ -> nextTable()));
-            requireComplete(table, copy);
-            tables.add(withEstimatesOf(entry, copy));
+            tables.add(copy(table, runs.computeIfAbsent(entry.run(), _ -> nextTable()), Optional.of(entry)));
+            requireComplete(table, tables.getLast());
         }
-        Applied applied = old.replay(rows -> tables.add(copy(rows, nextTable())));
+        Applied applied = old.replay(rows -> tables.add(copy(rows, nextTable(), Optional.empty())));
         Position end = newValues.finish();
+        Applied reached = new Applied(
+                end, applied.index(), applied.revision(), applied.totals(), applied.horizon(), applied.settings());
         return new ManifestState(
                 newValues.segments(),
                 tables.reversed(),
-                new Applied(
-                        end,
-                        applied.index(),
-                        applied.revision(),
-                        applied.totals(),
-                        applied.horizon(),
-                        applied.settings()),
+                reached,
                 old.live().past(),
                 newValues.nextSegmentId(),
                 nextTable(),
@@ -89,10 +91,13 @@ final class StoreWriter implements Closeable {
         return old.live().nextTable() + tables.size();
     }
 
-    private ManifestState.TableEntry copy(SortedRows rows, long run) throws IOException {
+    /// @param known what the old store's merges knew about the table. It is kept, so that they are
+    ///     not repeated
+    private ManifestState.TableEntry copy(SortedRows rows, long run, Optional<ManifestState.TableEntry> known)
+            throws IOException {
         long id = nextTable();
         try (TableWriter writer = TableWriter.create(disk, Table.nameOf(id), old.id(), id, options.tables())) {
-            TableCopy copy = new TableCopy(writer, oldValues, newValues, progress);
+            TableCopy copy = new TableCopy(writer);
             rows.forEach(copy);
             TableSummary summary = writer.finish();
             try (BlockCache cache = new BlockCache(0);
@@ -107,30 +112,70 @@ final class StoreWriter implements Closeable {
                     summary.revisionMax(),
                     summary.footerCrc32c(),
                     run,
-                    0,
-                    copy.history());
+                    known.map(ManifestState.TableEntry::horizon).orElse(0L),
+                    known.map(ManifestState.TableEntry::history).orElse(copy.history()));
         }
-    }
-
-    /// Keeps what the old store's merges knew about a table, so that they are not repeated.
-    private static ManifestState.TableEntry withEstimatesOf(
-            ManifestState.TableEntry old, ManifestState.TableEntry copy) {
-        return new ManifestState.TableEntry(
-                copy.id(),
-                copy.fileBytes(),
-                copy.rows(),
-                copy.revisionMin(),
-                copy.revisionMax(),
-                copy.footerCrc32c(),
-                copy.run(),
-                old.horizon(),
-                old.history());
     }
 
     @Override
     public void close() throws IOException {
         try (OldValues _ = oldValues) {
             newValues.close();
+        }
+    }
+
+    /// Copies old rows into one new table, and their values into the new journal. Compressed bytes
+    /// stay as they are. Confined to one thread.
+    private final class TableCopy implements SortedRows.Visitor {
+        private final TableWriter table;
+        private byte[] lastKey = {};
+        private long shadowing;
+        private long removals;
+
+        TableCopy(TableWriter table) {
+            this.table = table;
+        }
+
+        @Override
+        public void row(byte[] key, Change old) throws IOException {
+            Change change = withCopiedValue(key, TimeRows.upgraded(key, old));
+            Moment at = change.at();
+            long before = table.bytes();
+            table.add(key, at.revision(), at.ordinal(), at.stamp(), ByteBuffer.wrap(RowCodec.encode(change)));
+            if (change instanceof Change.Delete && !Arrays.equals(key, lastKey)) {
+                table.ends();
+            }
+            if (at.previousRevision() == 0) {
+                table.isOldest();
+            } else {
+                shadowing++;
+            }
+            removals += change instanceof Change.Removal ? 1 : 0;
+            lastKey = key;
+            progress.add(table.bytes() - before);
+        }
+
+        /// An estimate of what merges may leave out of the rows so far, as a flush makes it.
+        ManifestState.History history() {
+            return new ManifestState.History(shadowing, removals);
+        }
+
+        private Change withCopiedValue(byte[] key, Change change) throws IOException {
+            if (!(change instanceof Change.Put put)) {
+                return change;
+            }
+            try {
+                return new Change.Put(put.at(), put.createRevision(), put.version(), put.lease(), copy(put.value()));
+            } catch (DamagedFileException e) {
+                return oldValues.substitute(key, put, e);
+            }
+        }
+
+        private Stored copy(Stored value) throws IOException {
+            return newValues.copy(value, oldValues::read, pointer -> {
+                table.refers(pointer.segment(), pointer.length());
+                progress.add(pointer.length());
+            });
         }
     }
 }

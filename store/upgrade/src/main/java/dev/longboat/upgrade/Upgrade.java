@@ -81,7 +81,7 @@ public final class Upgrade {
     /// @throws DamagedFileException at the first damage
     /// @throws java.util.NoSuchElementException when the store needs no upgrade
     public static StoreReport inspect(Disk disk, UUID store, Consumer<String> progress) throws IOException {
-        return Inspection.of(OldStore.on(disk, store).orElseThrow(), progress);
+        return OldStore.on(disk, store).orElseThrow().inspect(progress);
     }
 
     /// Upgrades the store in the root of a disk if it has the older format, or finishes an upgrade

@@ -10,15 +10,12 @@ import dev.longboat.disk.Clock;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
-import dev.longboat.disk.DiskFile;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.FileErrors;
 import dev.longboat.disk.LinuxDisk;
-import dev.longboat.disk.SyncKind;
-import dev.longboat.disk.WriteMode;
+import dev.longboat.disk.SealedText;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,9 +53,8 @@ import org.jspecify.annotations.Nullable;
 public final class BackupDirectory implements Closeable {
     static final String FILES = "files";
     private static final String LOCK = "LOCK";
-    private static final String CATALOGUE_BEING_MADE = BackupCatalogue.NAME + ".new";
-    private static final Set<String> NAMES =
-            Set.of(FILES, LOCK, BackupCatalogue.NAME, CATALOGUE_BEING_MADE, LastSoundBackup.DIRECTORY);
+    private static final Set<String> NAMES = Set.of(
+            FILES, LOCK, BackupCatalogue.NAME, SealedText.beingMade(BackupCatalogue.NAME), LastSoundBackup.DIRECTORY);
 
     private final Disk disk;
     private final Closeable lock;
@@ -134,24 +130,8 @@ public final class BackupDirectory implements Closeable {
         if (!disk.exists(BackupCatalogue.NAME)) {
             return Optional.empty();
         }
-        try (DiskFile file = disk.openToRead(BackupCatalogue.NAME)) {
-            byte[] bytes = new byte[(int) Math.min(file.size(), 1 << 30)];
-            file.readFully(ByteBuffer.wrap(bytes), 0);
-            return Optional.of(BackupCatalogue.decode(BackupCatalogue.NAME, bytes));
-        }
-    }
-
-    /// Returns the name under which the directory stores a file.
-    static String storedName(HeldFile file) {
-        return RepositoryDisk.storedName(file);
-    }
-
-    private static String partName(String name) {
-        return FILES + "/" + flat(name) + StoredFile.PART;
-    }
-
-    private static String flat(String name) {
-        return name.replace('/', '-');
+        return Optional.of(
+                BackupCatalogue.decode(BackupCatalogue.NAME, SealedText.read(disk, BackupCatalogue.NAME, 1 << 30)));
     }
 
     /// Reads every file that is here. A complete file counts as absent if its checksum is not the
@@ -231,7 +211,7 @@ public final class BackupDirectory implements Closeable {
             throw new BackupException(
                     "the parts of the backup do not fit: " + file + " where " + expected + " was due");
         }
-        incoming = IncomingFile.begin(disk, partName(file.name()), file, here);
+        incoming = new IncomingFile(disk, file, here);
         if (file.from() > 0 && here != null && here.held().listed() && wasDamaged(file.name())) {
             damaged.add(file.name());
         }
@@ -271,9 +251,9 @@ public final class BackupDirectory implements Closeable {
             return older.held();
         }
         BackupPart.FileBegin whole = new BackupPart.FileBegin(file.name(), file.bytes(), 0);
-        try (IncomingFile mended = IncomingFile.begin(disk, partName(file.name()), whole, null)) {
+        try (IncomingFile mended = new IncomingFile(disk, whole, null)) {
             mended.append(older.place(), Math.min(older.held().bytes(), file.bytes()));
-            mended.append(storedName(file), file.bytes());
+            mended.append(RepositoryDisk.storedName(file), file.bytes());
             return mended.finish(mended.sum());
         }
     }
@@ -294,14 +274,7 @@ public final class BackupDirectory implements Closeable {
         if (!damaged.isEmpty() && sound.isPresent()) {
             lastSound.keep(sound.get());
         }
-        if (disk.exists(CATALOGUE_BEING_MADE)) {
-            disk.delete(CATALOGUE_BEING_MADE);
-        }
-        try (DiskFile file = disk.create(CATALOGUE_BEING_MADE, WriteMode.BUFFERED)) {
-            file.writeFully(ByteBuffer.wrap(catalogue.encode()), 0);
-            file.sync(SyncKind.FULL);
-        }
-        disk.rename(CATALOGUE_BEING_MADE, BackupCatalogue.NAME);
+        SealedText.write(disk, BackupCatalogue.NAME, catalogue.encode());
         disk.syncDirectory("");
         finished = Optional.of(catalogue);
         deleteOthers();
@@ -312,7 +285,7 @@ public final class BackupDirectory implements Closeable {
 
     private void deleteOthers() throws IOException {
         Set<String> listed = new HashSet<>();
-        received.forEach(file -> listed.add(storedName(file)));
+        received.forEach(file -> listed.add(RepositoryDisk.storedName(file)));
         for (String name : disk.list(FILES)) {
             if (!listed.contains(FILES + "/" + name)) {
                 disk.delete(FILES + "/" + name);

@@ -3,14 +3,12 @@ package dev.longboat.backup.internal;
 import dev.longboat.api.BackupException;
 import dev.longboat.backup.BackupCatalogue;
 import dev.longboat.disk.Clock;
-import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 /// Several backups of one store in an [ObjectStore], which share what they have in common. Confined
 /// to one thread at a time. Lifetime: borrows the objects.
@@ -78,33 +76,27 @@ public final class BackupRepository {
         if (!BackupIndex.SERIES.matcher(series).matches()) {
             throw new IllegalArgumentException("no series can be called " + series);
         }
-        long number = newestNumber() + 1;
-        Optional<BackupIndex> before = newestWhere(index -> index.number() < number);
-        return new RepositoryUpload(this, objects, number, series, before, clock);
+        return new RepositoryUpload(this, objects, series, clock);
     }
 
     /// Returns the newest backup as the read-only disk of a [FinishedBackup].
     ///
     /// @throws BackupException when there is none
     public Disk open() throws IOException {
-        return open(existingNumbers().getFirst());
+        long newest = newestNumber();
+        if (newest == 0) {
+            throw new BackupException(objects + " holds no backup, or one that was never finished");
+        }
+        return open(newest);
     }
 
     /// Returns a certain backup, as [#open()] does.
     public Disk open(long number) throws IOException {
         try {
-            return new RepositoryDisk(objects, read(number), () -> {});
+            return new RepositoryDisk(objects, new IndexCodec(objects).read(number), () -> {});
         } catch (NoSuchFileException e) {
             throw new BackupException(objects + " has no backup " + number + ", or has it no longer", e);
         }
-    }
-
-    private List<Long> existingNumbers() throws IOException {
-        List<Long> numbers = numbers();
-        if (numbers.isEmpty()) {
-            throw new BackupException(objects + " holds no backup, or one that was never finished");
-        }
-        return numbers;
     }
 
     /// Returns the numbers of all backups, the newest first.
@@ -112,30 +104,18 @@ public final class BackupRepository {
         return BackupListing.numbersAfter(objects, 0).reversed();
     }
 
-    private long newestNumber() throws IOException {
+    long newestNumber() throws IOException {
         return numbers().stream().findFirst().orElse(0L);
     }
 
-    private Optional<BackupIndex> newestWhere(Predicate<BackupIndex> condition) throws IOException {
+    Optional<BackupIndex> newestWholeBefore(long end) throws IOException {
         for (long number : numbers()) {
-            Optional<BackupIndex> index = readIfWhole(number).filter(condition);
-            if (index.isPresent()) {
+            Optional<BackupIndex> index = new IndexCodec(objects).readIfWhole(number);
+            if (index.isPresent() && number < end) {
                 return index;
             }
         }
         return Optional.empty();
-    }
-
-    private BackupIndex read(long number) throws IOException {
-        return new IndexCodec(objects).read(number);
-    }
-
-    private Optional<BackupIndex> readIfWhole(long number) throws IOException {
-        try {
-            return Optional.of(read(number));
-        } catch (DamagedFileException | NoSuchFileException _) {
-            return Optional.empty();
-        }
     }
 
     /// Makes a backup the newest one.

@@ -91,7 +91,10 @@ public final class BackupSource implements AutoCloseable {
     public Optional<BackupPart> next() {
         if (!begun) {
             begun = true;
-            return Optional.of(new BackupPart.Begin(image.id(), image.revision(), listed()));
+            List<BackupPart.Listed> listed = image.files().stream()
+                    .map(each -> new BackupPart.Listed(each.name(), each.bytes()))
+                    .toList();
+            return Optional.of(new BackupPart.Begin(image.id(), image.revision(), listed));
         }
         ImageFile sending = file;
         if (sending != null) {
@@ -105,12 +108,6 @@ public final class BackupSource implements AutoCloseable {
         }
         ended = true;
         return Optional.of(new BackupPart.End(sentBytes));
-    }
-
-    private List<BackupPart.Listed> listed() {
-        return image.files().stream()
-                .map(each -> new BackupPart.Listed(each.name(), each.bytes()))
-                .toList();
     }
 
     /// Begins a file behind the bytes that the receiver keeps. It keeps those that are the same

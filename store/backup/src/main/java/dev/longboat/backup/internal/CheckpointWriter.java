@@ -30,20 +30,7 @@ import java.util.List;
 public final class CheckpointWriter {
     private static final int COPY_BYTES = 1 << 20;
 
-    private final Image image;
-    private final Identity identity;
-    private final StagedDirectory staged;
-    private final Checkpoint.Linking linking;
-    private final List<String> damaged = new ArrayList<>();
-    private long sharedBytes;
-    private long copiedBytes;
-
-    private CheckpointWriter(Image image, Identity identity, StagedDirectory staged, Checkpoint.Linking linking) {
-        this.image = image;
-        this.identity = identity;
-        this.staged = staged;
-        this.linking = linking;
-    }
+    private CheckpointWriter() {}
 
     /// Writes a checkpoint into a directory on the file system of the store.
     ///
@@ -72,7 +59,7 @@ public final class CheckpointWriter {
     public static Checkpoint write(
             Image image, Identity identity, Disk parent, String name, Checkpoint.Linking linking) {
         try (StagedDirectory staged = StagedDirectory.begin(parent, name)) {
-            return new CheckpointWriter(image, identity, staged, linking).write();
+            return write(image, identity, staged, linking);
         } catch (DiskFullException e) {
             throw new ResourceExhaustedException(
                     ResourceExhaustedException.Reason.DISK_FULL,
@@ -86,7 +73,11 @@ public final class CheckpointWriter {
         }
     }
 
-    private Checkpoint write() throws IOException {
+    private static Checkpoint write(Image image, Identity identity, StagedDirectory staged, Checkpoint.Linking linking)
+            throws IOException {
+        List<String> damaged = new ArrayList<>();
+        long sharedBytes = 0;
+        long copiedBytes = 0;
         for (ImageFile file : image.files()) {
             if (file.isShared()) {
                 linking.link(file.name(), staged.nameInParent(file.name()));
@@ -96,7 +87,7 @@ public final class CheckpointWriter {
                 staged.put(file.name(), bytes);
                 copiedBytes += bytes.remaining();
             } else {
-                copy(file);
+                copy(image, file, staged);
                 copiedBytes += file.bytes();
             }
             if (image.isKnownAsDamaged(file)) {
@@ -107,7 +98,7 @@ public final class CheckpointWriter {
         return new Checkpoint(image.id(), image.revision(), image.files().size(), sharedBytes, copiedBytes, damaged);
     }
 
-    private void copy(ImageFile file) throws IOException {
+    private static void copy(Image image, ImageFile file, StagedDirectory staged) throws IOException {
         try (DiskFile target = staged.create(file.name())) {
             ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, file.bytes()));
             for (long at = 0; at < file.bytes(); at += buffer.limit()) {

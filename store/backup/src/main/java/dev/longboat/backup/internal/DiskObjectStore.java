@@ -2,6 +2,7 @@ package dev.longboat.backup.internal;
 
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
+import dev.longboat.disk.SealedText;
 import dev.longboat.disk.SyncKind;
 import dev.longboat.disk.WriteMode;
 import java.io.Closeable;
@@ -46,11 +47,7 @@ record DiskObjectStore(Disk disk) implements ObjectStore {
 
     @Override
     public byte[] read(String name) throws IOException {
-        try (DiskFile file = disk.openToRead(name)) {
-            byte[] bytes = new byte[(int) Math.min(file.size(), 1 << 30)];
-            file.readFully(ByteBuffer.wrap(bytes), 0);
-            return bytes;
-        }
+        return SealedText.read(disk, name, 1 << 30);
     }
 
     @Override

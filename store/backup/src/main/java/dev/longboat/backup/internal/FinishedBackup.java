@@ -178,7 +178,7 @@ public final class FinishedBackup {
 
     /// @param mayUseCache whether any right bytes will do, even if the device has others
     private void read(HeldFile file, ByteBuffer buffer, boolean mayUseCache, Taker taker) throws IOException {
-        String place = archive.orElseGet(() -> BackupDirectory.storedName(file));
+        String place = archive.orElseGet(() -> RepositoryDisk.storedName(file));
         long start = archive.isPresent() ? Archive.offset(catalogue, file) : 0;
         if (!disk.exists(place)) {
             throw new DamagedFileException(place, 0, "the file is missing");

@@ -26,48 +26,35 @@ final class IncomingFile implements Closeable {
     private final BackupPart.FileBegin expected;
 
     /// A stored file that already equals the expected one; null when bytes are written.
-    private final @Nullable StoredFile kept;
+    private @Nullable StoredFile kept;
 
-    private final @Nullable DiskFile file;
-    private final CRC32C crc;
+    private @Nullable DiskFile file;
+    private CRC32C crc = new CRC32C();
     private long bytes;
     private boolean isDurable;
-
-    private IncomingFile(
-            Disk disk,
-            String part,
-            BackupPart.FileBegin expected,
-            @Nullable StoredFile kept,
-            @Nullable DiskFile file,
-            CRC32C crc) {
-        this.disk = disk;
-        this.part = part;
-        this.expected = expected;
-        this.kept = kept;
-        this.file = file;
-        this.crc = crc;
-        this.bytes = expected.from();
-    }
 
     /// Begins to receive a file. The sender may leave out bytes that the directory already has.
     ///
     /// @param here the stored file with the bytes that the sender leaves out, if there is one
-    static IncomingFile begin(Disk disk, String part, BackupPart.FileBegin expected, @Nullable StoredFile here)
-            throws IOException {
+    IncomingFile(Disk disk, BackupPart.FileBegin expected, @Nullable StoredFile here) throws IOException {
+        this.disk = disk;
+        this.part = BackupDirectory.FILES + "/" + expected.name().replace('/', '-') + StoredFile.PART;
+        this.expected = expected;
+        this.bytes = expected.from();
         if (here == null || expected.from() == 0) {
             if (disk.exists(part)) {
                 disk.delete(part);
             }
-            return new IncomingFile(disk, part, expected, null, disk.create(part, WriteMode.BUFFERED), new CRC32C());
+            file = disk.create(part, WriteMode.BUFFERED);
+        } else if (expected.from() == expected.bytes() && !here.place().equals(part)) {
+            kept = here;
+        } else {
+            if (!here.place().equals(part)) {
+                copy(disk, here, part);
+            }
+            file = disk.openToWrite(part, WriteMode.BUFFERED);
+            crc = StoredFile.sum(file, expected.from());
         }
-        if (expected.from() == expected.bytes() && !here.place().equals(part)) {
-            return new IncomingFile(disk, part, expected, here, null, new CRC32C());
-        }
-        if (!here.place().equals(part)) {
-            copy(disk, here, part);
-        }
-        DiskFile file = disk.openToWrite(part, WriteMode.BUFFERED);
-        return new IncomingFile(disk, part, expected, null, file, StoredFile.sum(file, expected.from()));
     }
 
     static void copy(Disk disk, StoredFile from, String to) throws IOException {
@@ -137,7 +124,7 @@ final class IncomingFile implements Closeable {
         HeldFile whole = new HeldFile(expected.name(), bytes, sum);
         if (file != null) {
             settle(file);
-            disk.rename(part, BackupDirectory.storedName(whole));
+            disk.rename(part, RepositoryDisk.storedName(whole));
         }
         return whole;
     }

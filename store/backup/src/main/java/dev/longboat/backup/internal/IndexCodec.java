@@ -8,6 +8,7 @@ import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.SealedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -69,28 +70,14 @@ public final class IndexCodec {
             return SealedText.of(TITLE + "format 1\nseries " + header.series() + "\n" + listOf(index));
         }
         IndexHeader.Provenance from = header.provenance().get();
+        HexFormat hex = HexFormat.of();
+        String verdict = (header.isSound() ? "sound " : "damaged ") + hex.toHexDigits(header.identity());
+        String origin = hex.toHexDigits(from.host()) + " " + hex.toHexDigits(from.run());
+        Optional<Piece> base = index.base().map(BackupIndex.Base::piece);
         return SealedText.of(TITLE + "format 2\n" + line("series", header.series())
-                + line(
-                        "state",
-                        header.store(),
-                        header.revision(),
-                        header.takenMillis(),
-                        header.bytes(),
-                        header.isSound() ? "sound" : "damaged",
-                        HexFormat.of().toHexDigits(header.identity()))
-                + line(
-                        "from",
-                        from.first(),
-                        from.follows(),
-                        from.writer(),
-                        HexFormat.of().toHexDigits(from.host()),
-                        HexFormat.of().toHexDigits(from.run()),
-                        from.entry(),
-                        from.commitMillis())
-                + index.base()
-                        .map(base ->
-                                line("base", base.piece().name(), base.piece().bytes()))
-                        .orElse("")
+                + line("state", header.store(), header.revision(), header.takenMillis(), header.bytes(), verdict)
+                + line("from", from.first(), from.follows(), from.writer(), origin, from.entry(), from.commitMillis())
+                + base.map(piece -> line("base", piece.name(), piece.bytes())).orElse("")
                 + deltaOf(index));
     }
 
@@ -128,7 +115,7 @@ public final class IndexCodec {
 
     /// Reads the index of a backup.
     ///
-    /// @throws java.nio.file.NoSuchFileException when there is none
+    /// @throws NoSuchFileException when there is none
     /// @throws DamagedFileException when it or its base is damaged
     /// @throws ForeignFormatException when it has a newer format
     /// @throws BackupException when it needs a key, or another one
@@ -138,6 +125,15 @@ public final class IndexCodec {
             return decode(number, body);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw malformed(number, e);
+        }
+    }
+
+    /// Like [#read], but empty if the index is damaged or gone.
+    public Optional<BackupIndex> readIfWhole(long number) throws IOException {
+        try {
+            return Optional.of(read(number));
+        } catch (DamagedFileException | NoSuchFileException _) {
+            return Optional.empty();
         }
     }
 
@@ -223,10 +219,11 @@ public final class IndexCodec {
         }
         BackupCatalogue catalogue =
                 BackupCatalogue.decode(place, list.substring(at).getBytes(StandardCharsets.ISO_8859_1));
+        Map<String, List<Piece>> byFile = byFile(place, catalogue, pieces.iterator());
         return new BackupIndex(
                 IndexHeader.of(number, series, catalogue, provenance),
                 catalogue,
-                byFile(place, catalogue, pieces.iterator()),
+                byFile,
                 fingerprints,
                 Optional.empty());
     }

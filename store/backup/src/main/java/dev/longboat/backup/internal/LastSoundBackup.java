@@ -22,7 +22,7 @@ record LastSoundBackup(Disk disk) {
         disk.createDirectory(DIRECTORY);
         disk.createDirectory(FILES);
         for (HeldFile file : catalogue.files()) {
-            share(new StoredFile(BackupDirectory.storedName(file), file));
+            share(new StoredFile(RepositoryDisk.storedName(file), file));
         }
         disk.syncDirectory(FILES);
         SealedText.write(disk, DIRECTORY + "/" + BackupCatalogue.NAME, catalogue.encode());

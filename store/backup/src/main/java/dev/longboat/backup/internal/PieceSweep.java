@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Compares the pieces of a place with those that its backups list. It remembers the lists, so a
 /// later sweep reads only new indexes. Confined to one thread at a time.
@@ -48,13 +49,8 @@ public final class PieceSweep {
             try {
                 if (!lists.containsKey(number)) {
                     BackupIndex index = codec.read(number);
-                    lists.put(
-                            number,
-                            new Listed(
-                                    index.header().series(),
-                                    index.storedPieces()
-                                            .map(piece -> interned.computeIfAbsent(piece, it -> it))
-                                            .toList()));
+                    Stream<Piece> pieces = index.storedPieces().map(piece -> interned.computeIfAbsent(piece, it -> it));
+                    lists.put(number, new Listed(index.header().series(), pieces.toList()));
                 }
             } catch (DamagedFileException e) {
                 damaged.put(number, e);

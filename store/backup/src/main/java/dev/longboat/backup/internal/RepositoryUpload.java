@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// Receives one backup for a [BackupRepository]. Nobody sees it before it is published. If it is
@@ -50,19 +51,12 @@ public final class RepositoryUpload {
     private @Nullable PieceWriter incoming;
     private boolean ended;
 
-    RepositoryUpload(
-            BackupRepository repository,
-            ObjectStore objects,
-            long number,
-            String series,
-            Optional<BackupIndex> before,
-            Clock clock)
-            throws IOException {
+    RepositoryUpload(BackupRepository repository, ObjectStore objects, String series, Clock clock) throws IOException {
         this.repository = repository;
         this.objects = objects;
-        this.number = number;
+        this.number = repository.newestNumber() + 1;
         this.series = series;
-        this.before = before;
+        this.before = repository.newestWholeBefore(number);
         this.clock = clock;
         this.present = new HashMap<>(objects.list(Piece.FOLDER));
         if (before.isPresent()) {
@@ -133,10 +127,11 @@ public final class RepositoryUpload {
     }
 
     private void begin(BackupPart.Begin started) {
-        catalogue().filter(last -> !last.store().equals(started.store())).ifPresent(last -> {
-            throw new BackupException(objects + " holds backups of store " + last.store() + ", not of "
-                    + started.store() + ": name another place");
-        });
+        UUID here = catalogue().map(BackupCatalogue::store).orElse(started.store());
+        if (!here.equals(started.store())) {
+            throw new BackupException(objects + " holds backups of store " + here + ", not of " + started.store()
+                    + ": name another place");
+        }
         begin = started;
     }
 
@@ -212,25 +207,17 @@ public final class RepositoryUpload {
         }
         BackupCatalogue catalogue =
                 new BackupCatalogue(begin.store(), begin.revision(), takenMillis, files, List.copyOf(damaged));
-        BackupIndex index = new BackupIndex(
-                IndexHeader.of(number, series, catalogue, Optional.empty()),
-                catalogue,
-                pieces,
-                Map.of(),
-                Optional.empty());
+        IndexHeader header = IndexHeader.of(number, series, catalogue, Optional.empty());
+        BackupIndex index = new BackupIndex(header, catalogue, pieces, Map.of(), Optional.empty());
         repository.publish(index, permit);
-        return new Published(repository, index, clock);
+        return new Published(index);
     }
 
     /// A backup that is whole, and was the newest a moment ago. Confined to one thread at a time.
-    public static final class Published {
-        private final BackupRepository repository;
+    public final class Published {
         private final BackupIndex index;
-        private final Clock clock;
 
-        private Published(BackupRepository repository, BackupIndex index, Clock clock) {
-            this.clock = clock;
-            this.repository = repository;
+        private Published(BackupIndex index) {
             this.index = index;
         }
 

@@ -1,9 +1,7 @@
 package dev.longboat.backup.internal;
 
-import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,10 +43,6 @@ public final class StoreBackups {
 
     /// Reads the index of a backup; empty if it is damaged or gone.
     public Optional<BackupIndex> index(IndexHeader backup) throws IOException {
-        try {
-            return Optional.of(codec.read(backup.number()));
-        } catch (DamagedFileException | NoSuchFileException _) {
-            return Optional.empty();
-        }
+        return codec.readIfWhole(backup.number());
     }
 }

@@ -59,7 +59,7 @@ record StoredFile(String place, HeldFile held) {
     /// Damage does not matter. A segment is identified by its header, which has a secret drawn at
     /// random, and a table by its footer, whose checksums vouch for everything else.
     boolean isOfSameFile(Disk disk, HeldFile other) throws IOException {
-        return Arrays.equals(mark(disk, place, held), mark(disk, BackupDirectory.storedName(other), other));
+        return Arrays.equals(mark(disk, place, held), mark(disk, RepositoryDisk.storedName(other), other));
     }
 
     private static byte[] mark(Disk disk, String place, HeldFile file) throws IOException {

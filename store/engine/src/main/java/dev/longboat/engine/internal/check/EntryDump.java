@@ -3,7 +3,6 @@ package dev.longboat.engine.internal.check;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.engine.internal.lsm.EntryLog;
 import dev.longboat.journal.FrameHead;
-import dev.longboat.journal.FrameType;
 import dev.longboat.journal.FrameVisitor;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
@@ -31,64 +30,66 @@ public record EntryDump(Consumer<String> out) implements FrameVisitor {
     private static final String INDENT = " ".repeat(12);
 
     @Override
-    public void frame(FrameHead head, Position payloadAt, int generation, ByteBuffer payload) {
-        if (head.type() == FrameType.MAP) {
-            map(payloadAt, generation, payload);
-        } else if (head.type() == FrameType.EXTENT && payload.remaining() >= EntryLog.EXTENT_HEAD_BYTES) {
-            int start = payload.position();
-            out.accept(String.format(
-                    Locale.ROOT,
-                    "%supload %016x  piece %d  %d bytes",
-                    INDENT,
-                    payload.getLong(start),
-                    payload.getInt(start + Long.BYTES),
-                    payload.remaining() - EntryLog.EXTENT_HEAD_BYTES));
-        } else if (head.type() == FrameType.CHUNK) {
-            chunk(payload);
-        } else if (head.type() == FrameType.ENTRY) {
-            entry(payloadAt, generation, payload);
-        }
-    }
-
-    private void map(Position at, int generation, ByteBuffer payload) {
+    public void frame(FrameHead head, Position at, int generation, ByteBuffer payload) {
         try {
-            out.accept(INDENT + UploadMaps.shown(at, generation, payload));
-        } catch (IllegalArgumentException e) {
-            out.accept(INDENT + e.getMessage());
-        }
-    }
-
-    private void chunk(ByteBuffer payload) {
-        try {
-            out.accept(INDENT + "draft " + HexFormat.of().toHexDigits(DraftChunk.draft(payload)) + "  chunk "
-                    + DraftChunk.number(payload) + "  keys "
-                    + DraftChunk.decode(payload).decodedRows().size());
-        } catch (IllegalArgumentException e) {
-            out.accept(INDENT + e.getMessage());
-        }
-    }
-
-    private void entry(Position at, int generation, ByteBuffer payload) {
-        try {
-            EntryCodec.Head head = EntryCodec.head(payload);
-            out.accept(INDENT + "builds on revision " + head.baseRevision() + "  transactions " + head.transactions()
-                    + "  committed at " + head.commitTime());
-            long features = EntryCodec.features(payload);
-            if (features != 0) {
-                out.accept(INDENT + "needs the features 0x" + Long.toHexString(features));
+            switch (head.type()) {
+                case MAP -> out.accept(INDENT + UploadMaps.shown(at, generation, payload));
+                case EXTENT -> extent(payload);
+                case CHUNK ->
+                    out.accept(INDENT + "draft " + HexFormat.of().toHexDigits(DraftChunk.draft(payload)) + "  chunk "
+                            + DraftChunk.number(payload) + "  keys "
+                            + DraftChunk.decode(payload).decodedRows().size());
+                case ENTRY -> entry(new Lines(at, generation, out), payload);
+                case MARK, TRUNCATION -> {}
             }
-            EntryCodec.note(payload).ifPresent(note -> out.accept(INDENT + "note: " + note));
-            EntryCodec.decode(payload, new Places(at, generation, out), new Lines());
         } catch (IllegalArgumentException e) {
             out.accept(INDENT + e.getMessage());
         }
     }
 
-    /// Writes one line for each thing that an entry does.
-    private final class Lines implements EntryCodec.Sink {
+    private void extent(ByteBuffer payload) {
+        int start = payload.position();
+        int bytes = payload.remaining() - EntryLog.EXTENT_HEAD_BYTES;
+        if (bytes >= 0) {
+            out.accept(INDENT + "upload " + HexFormat.of().toHexDigits(payload.getLong(start)) + "  piece "
+                    + payload.getInt(start + Long.BYTES) + "  " + bytes + " bytes");
+        }
+    }
+
+    private void entry(Lines lines, ByteBuffer payload) {
+        EntryCodec.Head head = EntryCodec.head(payload);
+        out.accept(INDENT + "builds on revision " + head.baseRevision() + "  transactions " + head.transactions()
+                + "  committed at " + head.commitTime());
+        long features = EntryCodec.features(payload);
+        if (features != 0) {
+            out.accept(INDENT + "needs the features 0x" + Long.toHexString(features));
+        }
+        EntryCodec.note(payload).ifPresent(note -> out.accept(INDENT + "note: " + note));
+        EntryCodec.decode(payload, lines, lines);
+    }
+
+    /// Writes one line for each thing that an entry does, and says where its values lie.
+    private record Lines(Position at, int generation, Consumer<String> out)
+            implements EntryCodec.Sink, EntryCodec.Places {
+        @Override
+        public Stored value(int offset, ByteBuffer bytes) {
+            return new Stored.Framed(Pointer.to(at.plus(offset), generation, bytes));
+        }
+
+        @Override
+        public Stored uploaded(long upload, long length) {
+            return new Stored.Uploaded(upload, length, List.of());
+        }
+
+        @Override
+        public Draft draft(long id, long chunks) {
+            out.accept(INDENT + "commits draft " + HexFormat.of().toHexDigits(id) + " of " + chunks + " chunks");
+            return Draft.NONE;
+        }
+
         @Override
         public void effect(Effect effect) {
-            EntryDump.this.effect(effect);
+            out.accept(line(effect));
         }
 
         @Override
@@ -118,7 +119,7 @@ public record EntryDump(Consumer<String> out) implements FrameVisitor {
         }
     }
 
-    private void effect(Effect effect) {
+    private static String line(Effect effect) {
         Moment at = effect.change().at();
         String what = switch (effect.change()) {
             case Change.Put put ->
@@ -127,7 +128,7 @@ public record EntryDump(Consumer<String> out) implements FrameVisitor {
             case Change.Delete _ -> "delete";
             case Change.Removal removal -> "remove  revisions " + removal.from() + " to " + removal.to();
         };
-        out.accept(String.format(
+        return String.format(
                 Locale.ROOT,
                 "%s%d.%d  %s  ordinal %d  stamp %d  after %d  removed at %d  keys %+d%s  %s",
                 INDENT,
@@ -140,7 +141,7 @@ public record EntryDump(Consumer<String> out) implements FrameVisitor {
                 at.removalRevision(),
                 effect.keysDelta(),
                 at.author() == 0 ? "" : "  author " + at.author(),
-                what));
+                what);
     }
 
     private static String value(Stored value) {
@@ -158,24 +159,5 @@ public record EntryDump(Consumer<String> out) implements FrameVisitor {
                 value.length() + " bytes of upload " + HexFormat.of().toHexDigits(uploaded.upload());
             case Stored.Inline _ -> value.length() + " bytes";
         };
-    }
-
-    /// Says where the values of an entry lie. Immutable.
-    private record Places(Position at, int generation, Consumer<String> out) implements EntryCodec.Places {
-        @Override
-        public Stored value(int offset, ByteBuffer bytes) {
-            return new Stored.Framed(Pointer.to(at.plus(offset), generation, bytes));
-        }
-
-        @Override
-        public Stored uploaded(long upload, long length) {
-            return new Stored.Uploaded(upload, length, List.of());
-        }
-
-        @Override
-        public Draft draft(long id, long chunks) {
-            out.accept(INDENT + "commits draft " + HexFormat.of().toHexDigits(id) + " of " + chunks + " chunks");
-            return Draft.NONE;
-        }
     }
 }

@@ -102,12 +102,8 @@ final class JournalExamination implements FrameVisitor {
             throw new DamagedFileException(
                     name, end.end(), "the frames end here; everything before byte " + applied.offset() + " was synced");
         }
-        end.left()
-                .ifPresent(left -> examination.tail(
-                        name,
-                        left.offset(),
-                        left.bytes() + " bytes that are not whole frames; the last durable mark is at byte "
-                                + end.keptTo()));
+        String problem = " bytes that are not whole frames; the last durable mark is at byte " + end.keptTo();
+        end.left().ifPresent(left -> examination.tail(name, left.offset(), left.bytes() + problem));
         return end.end();
     }
 
@@ -120,7 +116,7 @@ final class JournalExamination implements FrameVisitor {
                         + " whoever reads them: ";
         String keys =
                 replayed ? "those changed after revision " + live.applied().revision() + ", which are in no table" : "";
-        examination.damage(name, fault.offset(), fault.problem(), keys, place + StoreExamination.RESTORE);
+        examination.damage(name, fault, keys, place + StoreExamination.RESTORE);
     }
 
     private void examineOthers() throws IOException {
@@ -146,13 +142,8 @@ final class JournalExamination implements FrameVisitor {
             verifier.checkNeverChained(id);
             examination.leftover(name, "a segment that was made and never used");
         } catch (IOException e) {
-            FileFault fault = FileFault.of(e);
-            examination.damage(
-                    name,
-                    fault.offset(),
-                    fault.problem(),
-                    "the manifest is older than the journal, or of another store; a start " + StoreExamination.REFUSED
-                            + StoreExamination.RESTORE);
+            String advice = "the manifest is older than the journal, or of another store; a start ";
+            examination.damage(name, FileFault.of(e), "", advice + StoreExamination.REFUSED + StoreExamination.RESTORE);
         }
     }
 
@@ -168,8 +159,7 @@ final class JournalExamination implements FrameVisitor {
                     truncate(Math.max(head.index(), live.applied().index()));
             }
         } catch (IllegalArgumentException e) {
-            throw new DamagedFileException(
-                    JournalFiles.nameOf(at.segment()), at.offset(), String.valueOf(e.getMessage()));
+            throw at.damaged(String.valueOf(e.getMessage()));
         }
     }
 

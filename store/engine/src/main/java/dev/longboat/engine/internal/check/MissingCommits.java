@@ -1,5 +1,6 @@
 package dev.longboat.engine.internal.check;
 
+import dev.longboat.api.StoreSettings;
 import dev.longboat.disk.Ballast;
 import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
@@ -8,16 +9,24 @@ import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.engine.internal.lsm.TableFiles;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.FoundEnd;
+import dev.longboat.journal.FrameHead;
+import dev.longboat.journal.FrameType;
+import dev.longboat.journal.FrameVisitor;
 import dev.longboat.journal.Journal;
 import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.Applied;
 import dev.longboat.manifest.Manifest;
 import dev.longboat.manifest.ManifestState;
+import dev.longboat.rows.Draft;
+import dev.longboat.rows.Effect;
+import dev.longboat.rows.EntryCodec;
+import dev.longboat.rows.Stored;
 import dev.longboat.table.BlockCache;
 import dev.longboat.table.Table;
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +52,10 @@ public record MissingCommits(Disk disk, UUID store, ManifestState live) {
     public record ShortJournal(Position end, long revision, String problem) {
         /// Returns the reason for which a start is refused.
         public DamagedFileException refusal() {
-            return new DamagedFileException(
-                    JournalFiles.nameOf(end.segment()),
-                    end.offset(),
-                    problem
-                            + ". If this is a copy of a stopped store, complete it. A copy of a running store, as by tar,"
-                            + " cannot be completed. To go on without those commits, start once with"
-                            + " --accept-short-journal (in a program: StoreOptions.Builder.acceptShortJournal)");
+            return end.damaged(problem
+                    + ". If this is a copy of a stopped store, complete it. A copy of a running store, as by tar,"
+                    + " cannot be completed. To go on without those commits, start once with"
+                    + " --accept-short-journal (in a program: StoreOptions.Builder.acceptShortJournal)");
         }
     }
 
@@ -144,32 +150,32 @@ public record MissingCommits(Disk disk, UUID store, ManifestState live) {
     }
 
     private Optional<ShortJournal> find(JournalReach reach) throws IOException {
-        checkHorizon(reach.horizon());
-        checkUnlistedTables(reach.revision());
+        checkHorizon(reach.horizon);
+        checkUnlistedTables(reach.revision);
         Optional<EndMarker> marker = EndMarker.read(disk).filter(it -> isAhead(it, reach));
         long backedUp = EndMarker.backedUpRevision(disk);
-        String ends = "commits are missing: the journal ends here, at revision " + reach.revision() + ", but ";
+        String ends = "commits are missing: the journal ends here, at revision " + reach.revision + ", but ";
         if (marker.isPresent() && marker.get().revision() >= backedUp) {
             return marker.map(it -> new ShortJournal(
-                    reach.end(),
+                    reach.end,
                     it.revision(),
                     ends + "END says that it was synced to byte "
                             + it.position().offset() + " of "
                             + JournalFiles.nameOf(it.position().segment()) + ", at revision " + it.revision()));
         }
-        return backedUp > reach.revision()
+        return backedUp > reach.revision
                 ? Optional.of(
-                        new ShortJournal(reach.end(), backedUp, ends + "RUNS names a backup of revision " + backedUp))
+                        new ShortJournal(reach.end, backedUp, ends + "RUNS names a backup of revision " + backedUp))
                 : Optional.empty();
     }
 
     /// A marker below the store's revision is outdated as a whole, for example by the jump after an
     /// accepted loss. At the same revision, settings, a trim or moved values may be missing.
     private static boolean isAhead(EndMarker marker, JournalReach reach) {
-        if (marker.revision() != reach.revision()) {
-            return marker.revision() > reach.revision();
+        if (marker.revision() != reach.revision) {
+            return marker.revision() > reach.revision;
         }
-        return marker.index() > reach.index() || marker.position().compareTo(reach.end()) > 0;
+        return marker.index() > reach.index || marker.position().compareTo(reach.end) > 0;
     }
 
     /// Makes sure that the tables that a start would delete have nothing new.
@@ -202,6 +208,82 @@ public record MissingCommits(Disk disk, UUID store, ManifestState live) {
             return table.summary().revisionMax();
         } catch (DamagedFileException | ForeignFormatException | EOFException _) {
             return 0; // A crash leaves unfinished tables, and an upgrade those of the older format.
+        }
+    }
+
+    /// Finds out how far a single store will have come after the rest of its journal, without
+    /// applying it. Confined to one thread.
+    private static final class JournalReach implements FrameVisitor {
+        private static final Stored NO_VALUE = new Stored.Inline(new byte[0]);
+
+        private Position end = Position.START;
+        private long index;
+        private long revision;
+        private long horizon;
+        private int versionsMax;
+
+        JournalReach(Applied from) {
+            index = from.index();
+            revision = from.revision();
+            horizon = from.horizon();
+            versionsMax = from.settings().retention().versionsMax();
+        }
+
+        @Override
+        public void frame(FrameHead head, Position at, int generation, ByteBuffer payload) throws IOException {
+            if (head.type() != FrameType.ENTRY || head.index() <= index) {
+                return;
+            }
+            index = head.index();
+            try {
+                if (EntryCodec.head(payload).baseRevision() == revision) {
+                    Horizons horizons = new Horizons();
+                    EntryCodec.decode(payload, horizons, horizons);
+                    revision = EntryCodec.revisionAfter(payload);
+                }
+            } catch (IllegalArgumentException e) {
+                throw at.damaged(String.valueOf(e.getMessage()));
+            }
+        }
+
+        @Override
+        public void beforeAnyChange(FoundEnd found) throws IOException {
+            found.preview(this);
+            end = found.position();
+        }
+
+        /// Takes from an entry what raises the horizon, and passes over its effects.
+        private final class Horizons implements EntryCodec.Places, EntryCodec.Sink {
+            @Override
+            public void trimmed(long oldest) {
+                horizon = Math.max(horizon, oldest);
+            }
+
+            @Override
+            public void configured(StoreSettings settings) {
+                if (settings.retention().versionsMax() > versionsMax) {
+                    trimmed(revision);
+                }
+                versionsMax = settings.retention().versionsMax();
+            }
+
+            @Override
+            public void effect(Effect effect) {}
+
+            @Override
+            public Stored value(int offset, ByteBuffer bytes) {
+                return NO_VALUE;
+            }
+
+            @Override
+            public Stored uploaded(long upload, long length) {
+                return NO_VALUE;
+            }
+
+            @Override
+            public Draft draft(long id, long chunks) {
+                return Draft.NONE;
+            }
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.longboat.engine.internal.check;
 
-import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.Disk;
 import dev.longboat.journal.ChainedSegment;
 import dev.longboat.journal.FrameHead;
@@ -83,8 +82,7 @@ public final class RevisionScan implements FrameVisitor {
                 commitMillis = entry.transactions() > 0 ? entry.commitTime() : commitMillis;
             }
         } catch (IllegalArgumentException e) {
-            throw new DamagedFileException(
-                    JournalFiles.nameOf(payloadAt.segment()), payloadAt.offset(), String.valueOf(e.getMessage()));
+            throw payloadAt.damaged(String.valueOf(e.getMessage()));
         }
     }
 }

@@ -68,9 +68,7 @@ public final class ScrubPass {
         ManifestState live = store.manifest().state();
         return live.segments().stream().mapToLong(ChainedSegment::end).sum()
                 + store.journal().durable().offset()
-                + live.tables().stream()
-                        .mapToLong(ManifestState.TableEntry::fileBytes)
-                        .sum();
+                + live.tableBytes();
     }
 
     /// Reads all files that the store needs.

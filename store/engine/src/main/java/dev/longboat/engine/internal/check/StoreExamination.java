@@ -122,12 +122,9 @@ public final class StoreExamination {
             Optional<UUID> store = ManifestRemains.storeOf(disk);
             String known = store.map(id -> "; the manifest says that it is store " + id)
                     .orElse("");
-            damage(
-                    DataDirectory.IDENTITY,
-                    e.offset(),
-                    e.problem(),
-                    "no key is concerned, but no build opens the store without it" + known
-                            + ": bring back IDENTITY alone from a backup of the same store, or " + RESTORE);
+            String advice = "no key is concerned, but no build opens the store without it" + known
+                    + ": bring back IDENTITY alone from a backup of the same store, or " + RESTORE;
+            damage(DataDirectory.IDENTITY, FileFault.of(e), "", advice);
             return store;
         }
     }
@@ -150,12 +147,8 @@ public final class StoreExamination {
             }
             return Optional.of(contents.state());
         } catch (DamagedFileException | ForeignFormatException e) {
-            FileFault fault = FileFault.of(e);
-            damage(
-                    name,
-                    fault.offset(),
-                    fault.problem(),
-                    "which files are live, and where the journal ends, is written nowhere else: " + RESTORE);
+            String advice = "which files are live, and where the journal ends, is written nowhere else: " + RESTORE;
+            damage(name, FileFault.of(e), "", advice);
             return Optional.empty();
         }
     }
@@ -189,7 +182,7 @@ public final class StoreExamination {
             if (known.stream().noneMatch(it -> it.advice().contains(REFUSED))) {
                 findings.removeAll(known);
                 String keys = known.isEmpty() ? "" : known.getFirst().keys();
-                damage(e.file(), e.offset(), e.problem(), keys, "a start " + REFUSED + RESTORE);
+                damage(e.file(), FileFault.of(e), keys, "a start " + REFUSED + RESTORE);
             }
         } catch (ForeignFormatException _) {
             // The examination of the journal has reported that segment.
@@ -198,7 +191,8 @@ public final class StoreExamination {
 
     private void examine(UUID store, ManifestState.TableEntry entry, ValueCheck check) throws IOException {
         String name = Table.nameOf(entry.id());
-        String keys = "";
+        String keys =
+                "of revisions " + entry.revisionMin() + " to " + entry.revisionMax() + ", " + entry.rows() + " rows";
         try (BlockCache cache = new BlockCache(0);
                 Table table = Table.open(disk, name, store, entry.id(), cache)) {
             keys = "some of " + table.summary().rows() + " rows from "
@@ -213,27 +207,18 @@ public final class StoreExamination {
                 check.check(cursor, this::damagedValue);
             }
         } catch (IOException e) {
-            FileFault fault = FileFault.of(e);
-            String concerned = keys.isEmpty()
-                    ? "of revisions " + entry.revisionMin() + " to " + entry.revisionMax() + ", " + entry.rows()
-                            + " rows"
-                    : keys;
-            findings.add(new Finding(Finding.Kind.DAMAGE, name, fault.offset(), fault.problem(), concerned, RESTORE));
+            damage(name, FileFault.of(e), keys, RESTORE);
         }
     }
 
     /// Records that the value to which a row points is damaged.
     void damagedValue(byte[] storedKey, long atRevision, DamagedFileException damage) {
-        damagedKeys
-                .computeIfAbsent(damage.file(), file -> {
-                    boolean told =
-                            findings.stream().anyMatch(finding -> finding.file().equals(file));
-                    if (!told) {
-                        damage(file, damage.offset(), damage.problem(), RESTORE);
-                    }
-                    return new KeyList();
-                })
-                .add(storedKey, atRevision);
+        String file = damage.file();
+        if (!damagedKeys.containsKey(file)
+                && findings.stream().noneMatch(it -> it.file().equals(file))) {
+            damage(file, new FileFault(damage.offset(), damage.problem()), "", RESTORE);
+        }
+        damagedKeys.computeIfAbsent(file, _ -> new KeyList()).add(storedKey, atRevision);
     }
 
     private void nameDamagedKeys() {
@@ -265,33 +250,20 @@ public final class StoreExamination {
         }
     }
 
-    void damage(String file, long offset, String problem, String advice) {
-        damage(file, offset, problem, "", advice);
-    }
-
-    void damage(String file, long offset, String problem, String keys, String advice) {
-        findings.add(new Finding(Finding.Kind.DAMAGE, file, offset, problem, keys, advice));
+    void damage(String file, FileFault fault, String keys, String advice) {
+        findings.add(new Finding(Finding.Kind.DAMAGE, file, fault.offset(), fault.problem(), keys, advice));
     }
 
     void tail(String file, long offset, String problem) {
-        findings.add(new Finding(
-                Finding.Kind.TAIL,
-                file,
-                offset,
-                problem,
-                "",
+        String advice =
                 "a write that was not finished when the store ended, or damage to one of the last before that: the"
-                        + " two look alike. The next start leaves it out, and a repair cuts it off"));
+                        + " two look alike. The next start leaves it out, and a repair cuts it off";
+        findings.add(new Finding(Finding.Kind.TAIL, file, offset, problem, "", advice));
     }
 
     void leftover(String file, String problem) {
-        findings.add(new Finding(
-                Finding.Kind.LEFTOVER,
-                file,
-                0,
-                problem,
-                "",
-                "nothing points at it; the next start or a repair removes it"));
+        String advice = "nothing points at it; the next start or a repair removes it";
+        findings.add(new Finding(Finding.Kind.LEFTOVER, file, 0, problem, "", advice));
     }
 
     void read(String line) {

@@ -49,12 +49,13 @@ final class Ancestry {
             run = store.ports().randomness().nextLong() | 1;
         }
         long recorded = runs().noteBackup(run, image.revision()) ? run : 0;
-        return new BackupMark(
-                store.parts().directory().identity().store().getLeastSignificantBits(),
-                identity(),
-                recorded,
-                image.revision(),
-                image.commitMillis());
+        return markOf(identity(), recorded, image.revision(), image.commitMillis());
+    }
+
+    /// Returns the mark of a backup that has the id of this store.
+    BackupMark markOf(int identity, long ofRun, long revision, long commitMillis) {
+        long id = store.parts().directory().identity().store().getLeastSignificantBits();
+        return new BackupMark(id, identity, ofRun, revision, commitMillis);
     }
 
     /// Whether the store has all changes of a backup. A replica must have passed a barrier.

@@ -156,16 +156,12 @@ final class ClientSlips {
                 return new WriteOutcome(WriteOutcome.Kind.APPLIED, commit.get());
             }
         }
-        return hasAllSince(id) && (isFenced || isTermOver(id)) ? WriteOutcome.NOT_APPLIED : WriteOutcome.UNKNOWN;
+        boolean isTermOver = appliedTerm > id.term();
+        return hasAllSince(id) && (isFenced || isTermOver) ? WriteOutcome.NOT_APPLIED : WriteOutcome.UNKNOWN;
     }
 
     @GuardedBy("this")
     private boolean hasAllSince(WriteId id) {
         return id.revision() >= Math.max(startRevision, missingUpTo.getOrDefault(id.term(), 0L));
-    }
-
-    @GuardedBy("this")
-    private boolean isTermOver(WriteId id) {
-        return appliedTerm > id.term();
     }
 }

@@ -64,7 +64,7 @@ public final class Desk implements AutoCloseable {
     /// [#withdrawal()] comes here too, and drops the parts before it.
     public void takePart(ByteBuffer part) throws IOException {
         if (part.get(part.position()) == Part.WITHDRAWAL) {
-            forgetParts();
+            close();
             return;
         }
         // Only the request tells whether these are a job's results. Its node has admitted them.
@@ -119,19 +119,17 @@ public final class Desk implements AutoCloseable {
 
     private <T> CompletableFuture<ByteBuffer> begin(long itemNumber, Request<T> request, Caller caller) {
         return errands.carryOut(request, caller, commit -> List.of(new Slip(number, itemNumber, packed(commit))))
-                .thenApply(result -> packed(request, result));
+                .thenApply(result -> {
+                    Packer answer = new Packer().put(true);
+                    request.pack(result, answer);
+                    return ByteBuffer.wrap(answer.finish());
+                });
     }
 
     /// Returns the answer to a transaction.
     static ByteBuffer packed(Commit commit) {
         Packer answer = new Packer().put(true);
         ResultCodec.pack(commit, answer);
-        return ByteBuffer.wrap(answer.finish());
-    }
-
-    private static <T> ByteBuffer packed(Request<T> request, T result) {
-        Packer answer = new Packer().put(true);
-        request.pack(result, answer);
         return ByteBuffer.wrap(answer.finish());
     }
 
@@ -146,16 +144,13 @@ public final class Desk implements AutoCloseable {
         return ByteBuffer.wrap(answer.finish());
     }
 
-    private void forgetParts() {
+    /// Drops the parts that no request has followed.
+    @Override
+    public void close() {
         refusal = Optional.empty();
         if (ahead != null) {
             ahead.close();
             ahead = null;
         }
-    }
-
-    @Override
-    public void close() {
-        forgetParts();
     }
 }

@@ -40,9 +40,9 @@ public final class Errand {
     private static final int REQUEST_BYTES_MAX = 96 << 20;
 
     private final Errands errands;
-    private final long turn;
-    private final long number;
-    private final long cameNanos;
+    final long turn;
+    final long number;
+    final long cameNanos;
     private final Caller caller;
     private final Asked<?> asked;
 
@@ -68,18 +68,6 @@ public final class Errand {
         this.cameNanos = cameNanos;
         this.caller = caller;
         this.asked = asked;
-    }
-
-    long turn() {
-        return turn;
-    }
-
-    long number() {
-        return number;
-    }
-
-    long cameNanos() {
-        return cameNanos;
     }
 
     /// Whose errand it is.
@@ -132,17 +120,7 @@ public final class Errand {
             case Request.Transact(var transaction, var _) ->
                 TransactionCodec.operations(transaction).anyMatch(Errand::mayAnswerLong);
             case Request.ListLeases it -> it.limit() > 1;
-            case UndoRequests.RevertRange _,
-                    UndoRequests.UndoOne _,
-                    UndoRequests.UndoSet _,
-                    Request.DeleteAll _,
-                    Request.CommitLarge _,
-                    Request.Trim _,
-                    Request.ChangeTrim _,
-                    Request.Advance _,
-                    Request.Configure _,
-                    Request.Resolve _,
-                    Request.Renew _ -> false;
+            case Request.Work<?> _, Request.Batched _, Request.Resolve _, Request.Renew _ -> false;
         };
     }
 
@@ -175,18 +153,21 @@ public final class Errand {
         var _ = errands.carryOut(it.request(), caller, this::noteEvaluated).whenComplete((result, failure) -> {
             if (failure == null) {
                 it.done().complete(result);
-            } else if (Stalls.includes(Failures.unwrapped(failure))) {
-                it.done().completeExceptionally(Failures.unwrapped(failure));
-            } else if (Failures.unwrapped(failure) instanceof NotLeadingException lost && !lost.perhapsDone()) {
+                return;
+            }
+            Throwable cause = Failures.unwrapped(failure);
+            if (Stalls.includes(cause)) {
+                it.done().completeExceptionally(cause);
+            } else if (cause instanceof NotLeadingException lost && !lost.perhapsDone()) {
                 putBack();
-            } else if (Failures.unwrapped(failure) instanceof NotLeadingException
+            } else if (cause instanceof NotLeadingException
                     && it.request() instanceof Request.Transact request
                     && request.id().isEmpty()) { // A client with an id asks the next leader itself.
-                errands.lastBatch().await(this, Optional.ofNullable(evaluated).map(Desk::packed));
-            } else if (Failures.unwrapped(failure) instanceof ResourceExhaustedException full) {
+                errands.lastBatch.await(this, Optional.ofNullable(evaluated).map(Desk::packed));
+            } else if (cause instanceof ResourceExhaustedException full) {
                 fail(Failures.ofLeader(full));
             } else {
-                it.done().completeExceptionally(Failures.unwrapped(failure));
+                it.done().completeExceptionally(cause);
             }
         });
     }

@@ -33,15 +33,15 @@ import org.jspecify.annotations.Nullable;
 /// Safe for concurrent use by those who ask; the public methods belong to the store-journal thread.
 public final class Errands {
     private static final Comparator<Errand> IN_TURN =
-            Comparator.comparingLong(Errand::turn).thenComparingLong(Errand::number);
+            Comparator.<Errand>comparingLong(errand -> errand.turn).thenComparingLong(errand -> errand.number);
 
     private final ReplicaHost host;
     private final ReplicaWriter writer;
     private final Clock clock;
-    private final ClientSlips clientSlips =
+    final ClientSlips clientSlips =
             new ClientSlips(ClientSlips.shareOf(Runtime.getRuntime().maxMemory()));
-    private final WriteFence fence;
-    private final LastBatch lastBatch;
+    final WriteFence fence;
+    final LastBatch lastBatch;
 
     @GuardedBy("this")
     private final Queue<Errand> waiting = new PriorityQueue<>(IN_TURN);
@@ -84,18 +84,6 @@ public final class Errands {
         clientSlips.startAt(open.parts().state().revision());
     }
 
-    ClientSlips clientSlips() {
-        return clientSlips;
-    }
-
-    WriteFence fence() {
-        return fence;
-    }
-
-    LastBatch lastBatch() {
-        return lastBatch;
-    }
-
     /// Learns what an entry says about the outcome of writes. To be called for each one in turn,
     /// when it has been applied.
     ///
@@ -133,8 +121,8 @@ public final class Errands {
     }
 
     private synchronized void noteEnd(Errand errand) {
-        endedTurn = Math.max(endedTurn, errand.turn());
-        lastTurns.remove(errand.caller(), errand.turn());
+        endedTurn = Math.max(endedTurn, errand.turn);
+        lastTurns.remove(errand.caller(), errand.turn);
     }
 
     void add(Errand errand) {
@@ -171,7 +159,7 @@ public final class Errands {
     /// Refuses the errands that have waited at least this long, as not done.
     public void refuseAfter(long millis) {
         long cameNanos = clock.monotonicNanos() - TimeUnit.MILLISECONDS.toNanos(millis);
-        takeIf(errand -> errand.cameNanos() - cameNanos <= 0)
+        takeIf(errand -> errand.cameNanos - cameNanos <= 0)
                 .forEach(errand -> errand.fail(NotLeadingException.before()));
     }
 
@@ -199,15 +187,15 @@ public final class Errands {
     /// [NotLeadingException].
     ///
     /// @param slips is called for a transaction when its entry has been made
-    @SuppressWarnings("unchecked") // The result of a transaction is a commit.
+    @SuppressWarnings("unchecked") // Each of these kinds has one type of result.
     <T> CompletableFuture<T> carryOut(Request<T> request, Caller caller, Function<Commit, List<Slip>> slips) {
         StoreCore here = Objects.requireNonNull(store);
         return switch (request) {
             case Request.Transact transact -> (CompletableFuture<T>) transact(transact, caller, slips);
-            case Request.Batched<T> change -> {
-                CompletableFuture<T> done = new CompletableFuture<>();
+            case Request.Batched change -> {
+                CompletableFuture<Void> done = new CompletableFuture<>();
                 writer.proposeHere(change.proposal(caller, done));
-                yield done;
+                yield (CompletableFuture<T>) done;
             }
             case Request.FromMemory<T> question -> writer.confirmLead().thenCompose(_ -> question.answer(here.parts()));
             case Request.Work<T> work -> writer.confirmLead().thenApplyAsync(_ -> work.run(here), host::runApart);

@@ -32,7 +32,7 @@ final class LeaseListing {
     }
 
     private CompletableFuture<List<LeaseStatus>> ask(long after) {
-        return store.leader().ask(new Request.ListLeases(after, Math.min(PAGE_MAX, limit - found.size())), store);
+        return store.ask(new Request.ListLeases(after, Math.min(PAGE_MAX, limit - found.size())));
     }
 
     /// Loops while pages come at once, as they do in a single store.

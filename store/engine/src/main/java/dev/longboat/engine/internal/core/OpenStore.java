@@ -1,15 +1,11 @@
 package dev.longboat.engine.internal.core;
 
-import dev.longboat.api.Freshness;
-import dev.longboat.api.Key;
 import dev.longboat.api.Lease;
 import dev.longboat.api.LeaseStatus;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreSettings;
 import dev.longboat.api.StoreStatistics;
-import dev.longboat.api.View;
 import dev.longboat.api.internal.LeaseRights;
-import dev.longboat.api.internal.Lookup;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.engine.internal.base.StoreHealth;
@@ -96,30 +92,14 @@ public record OpenStore(
         return replicator.mayUse(Features.NOTES, log);
     }
 
-    Lookup tryGet(Key key, View view, Freshness wanted) {
-        if (reads.canAnswer(view, wanted)) {
-            return reads.tryGetHere(key, view);
-        }
-        return new Lookup.Unconfirmed(
-                callers.given(writer, replicator.barrier().thenApply(_ -> reads.tryGetHere(key, view))));
-    }
-
-    /// Returns what runs the requests that only a leader can answer.
-    public Leader leader() {
-        return replicator instanceof Leader leader ? leader : Leader.HERE;
+    /// Has the leader answer a question. A store that runs alone is its own leader.
+    <T> CompletableFuture<T> ask(Request.FromMemory<T> question) {
+        return replicator instanceof ReplicaWriter replica ? replica.ask(question) : question.answer(this);
     }
 
     /// Returns the parts that a scrub needs.
     public StoreFiles files() {
         return new StoreFiles(directory, manifest, journal, state, damaged);
-    }
-
-    /// Does what `StoreCore.leftOut` says.
-    Optional<String> leftOut() {
-        return journal.cutTail()
-                .map(cut -> cut.file() + ": left out " + cut.bytes() + " bytes from byte " + cut.offset()
-                        + " on, which are not whole frames: a write that was not finished when the store ended, or"
-                        + " damage to one of the last before that");
     }
 
     /// Flushes everything that has been applied to tables, and records this durably, so that no
@@ -167,7 +147,7 @@ public record OpenStore(
 
     /// Does what `Store.renew` says.
     public Optional<Duration> awaitRenewal(long lease) {
-        CompletableFuture<Optional<Duration>> renewed = leader().ask(new Request.Renew(lease, LeaseRights.ALL), this);
+        CompletableFuture<Optional<Duration>> renewed = ask(new Request.Renew(lease, LeaseRights.ALL));
         if (!renewed.isDone()) {
             writer.checkMayWait();
         }
@@ -205,9 +185,7 @@ public record OpenStore(
                 Math.max(1, state.reach().horizon()),
                 state.keys(),
                 segmentBytes,
-                files.tables().stream()
-                        .mapToLong(ManifestState.TableEntry::fileBytes)
-                        .sum(),
+                files.tableBytes(),
                 files.tables().size(),
                 memtableBytes(),
                 journalled.syncs(),

@@ -104,7 +104,7 @@ public final class PastCalls {
                 throw InvalidRequestException.conflicts(left);
             }
         }
-        return parts.leader().perform(new UndoRequests.UndoSet(undo, name, sent), core);
+        return core.perform(new UndoRequests.UndoSet(undo, name, sent));
     }
 
     /// Like [#undoBatch], for a revert.
@@ -115,7 +115,7 @@ public final class PastCalls {
                     "a revert goes back to a revision from 1, not to " + revert.revision());
         }
         String name = core.afterOwn("a revert", author);
-        return parts.leader().perform(new UndoRequests.RevertRange(revert, name, sent(start)), core);
+        return core.perform(new UndoRequests.RevertRange(revert, name, sent(start)));
     }
 
     /// Returns what the leader is told of a start; nothing if it may be of release 1.5.0.

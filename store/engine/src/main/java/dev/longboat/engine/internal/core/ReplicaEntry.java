@@ -63,8 +63,16 @@ public final class ReplicaEntry implements AutoCloseable {
         Set<Integer> used = new HashSet<>(Set.of(place.segment()));
         List<Stored.Uploaded> uploads = entry.maps().uploads();
         parts.addAll(Part.of(uploads, log));
-        uploads.forEach(value -> add(value, used));
-        entry.draft().chunks().forEach(chunk -> add(entry.draft().id(), chunk.rows()));
+        for (Stored.Uploaded value : uploads) {
+            for (Piece piece : value.pieces()) {
+                used.add(piece.pointer().segment());
+                weight += piece.pointer().length();
+            }
+        }
+        for (DraftChunk chunk : entry.draft().chunks()) {
+            parts.add(Part.of(entry.draft().id(), chunk.rows()));
+            weight += (long) HEAP_WEIGHT * chunk.rows().capacity();
+        }
         this.segments = Set.copyOf(used);
         log.pins().referByEntry(segments);
     }
@@ -73,24 +81,6 @@ public final class ReplicaEntry implements AutoCloseable {
     public static ReplicaEntry keepLast(EntryLog log) {
         log.keepLast();
         return new ReplicaEntry(log, log.last());
-    }
-
-    private void add(Stored.Uploaded value, Set<Integer> used) {
-        for (Piece piece : value.pieces()) {
-            used.add(piece.pointer().segment());
-            weight += piece.pointer().length();
-        }
-    }
-
-    private void add(long draft, ByteBuffer rows) {
-        parts.add(Part.of(draft, rows));
-        weight += (long) HEAP_WEIGHT * rows.capacity();
-    }
-
-    private ByteBuffer read(Pointer pointer) throws IOException {
-        byte[] bytes = new byte[pointer.length()];
-        log.journal().readUrgently(pointer, ByteBuffer.wrap(bytes));
-        return ByteBuffer.wrap(bytes);
     }
 
     /// Returns the note in the payload of an entry; empty when it is an entry of the store.
@@ -118,7 +108,12 @@ public final class ReplicaEntry implements AutoCloseable {
 
     /// Returns the payload, which means the same on every replica.
     public ByteBuffer payload() throws IOException {
-        return payload == null ? read(place) : payload.duplicate();
+        if (payload != null) {
+            return payload.duplicate();
+        }
+        byte[] bytes = new byte[place.length()];
+        log.journal().readUrgently(place, ByteBuffer.wrap(bytes));
+        return ByteBuffer.wrap(bytes);
     }
 
     /// Drops the payload from memory. It must be durable, because it is read from now on.

@@ -9,7 +9,6 @@ import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.Transaction;
 import dev.longboat.disk.ExhaustedException;
-import dev.longboat.disk.Randomness;
 import dev.longboat.engine.internal.base.Stalls;
 import dev.longboat.engine.internal.base.StoreHealth;
 import dev.longboat.engine.internal.base.Threads;
@@ -53,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Safe for concurrent use by those who propose and read; the steps belong to the store-journal
 /// thread.
-public final class ReplicaWriter implements Writer, Replicator, Leader {
+public final class ReplicaWriter implements Writer, Replicator {
     /// How long nothing must have been written before a mark covers the last batch.
     private static final long IDLE_NANOS = 50_000_000;
 
@@ -175,10 +174,6 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
         host.wake();
     }
 
-    public Randomness randomness() {
-        return ports.randomness();
-    }
-
     public RepairWaits repairWaits() {
         return repairWaits;
     }
@@ -226,13 +221,10 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
                 .or(() -> isUpgraded ? Optional.empty() : TransactionCodec.refusalOfEarlierRelease(transaction))
                 .or(() -> dropsNote ? NoteEvaluation.refusalOfDrop(transaction.note()) : Optional.empty());
         if (refusal.isPresent()) {
-            wired().writeBudget().release(proposal.bytes());
-            proposal.fail(refusal.get());
+            refuse(proposal, refusal.get());
         } else {
-            ask(
-                    new Request.Transact(dropsNote ? transaction.noting(Note.NONE) : transaction, id),
-                    proposal,
-                    proposal.done());
+            Transaction sent = dropsNote ? transaction.noting(Note.NONE) : transaction;
+            ask(new Request.Transact(sent, id), proposal, proposal.done());
         }
     }
 
@@ -264,13 +256,7 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
             new InlineWriter(store.committer(), store.health(), store.writeBudget(), ports.clock()).propose(proposal);
             return;
         }
-        offer(proposal, adding)
-                .ifPresentOrElse(
-                        refusal -> {
-                            store.writeBudget().release(proposal.bytes());
-                            proposal.fail(refusal);
-                        },
-                        host::wake);
+        offer(proposal, adding).ifPresentOrElse(refusal -> refuse(proposal, refusal), host::wake);
     }
 
     private static boolean needsLead(Proposal proposal) {
@@ -387,7 +373,7 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     @Override
     public void commit(EntryLog log) {
         proposed = Optional.of(ReplicaEntry.keepLast(log));
-        errands.lastBatch().proposed(proposed.get());
+        errands.lastBatch.proposed(proposed.get());
     }
 
     @Override
@@ -431,7 +417,7 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
 
     public synchronized void lead(long led) {
         term = OptionalLong.of(led);
-        errands.fence().beginTerm(led);
+        errands.fence.beginTerm(led);
     }
 
     /// Does what `Replica.follow` says.
@@ -464,6 +450,11 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
         takeWhatCame();
         wired().writeBudget().release(waiting.bytes());
         waiting.fail(reason);
+    }
+
+    private void refuse(Proposal proposal, StoreException reason) {
+        wired().writeBudget().release(proposal.bytes());
+        proposal.fail(reason);
     }
 
     @Override
@@ -536,8 +527,7 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
         return barrier().thenRun(() -> term.orElseThrow(NotLeadingException::before));
     }
 
-    @Override
-    public <T> CompletableFuture<T> ask(Request.FromMemory<T> question, OpenStore here) {
+    <T> CompletableFuture<T> ask(Request.FromMemory<T> question) {
         return errands.ask(question, new Caller(), new CompletableFuture<>());
     }
 
@@ -552,8 +542,7 @@ public final class ReplicaWriter implements Writer, Replicator, Leader {
     }
 
     /// A leader does the work on the calling thread, so that an interrupt can end it.
-    @Override
-    public <T> T perform(Request.Work<T> work, StoreCore here) {
+    <T> T perform(Request.Work<T> work, StoreCore here) {
         checkMayWait();
         CompletableFuture<T> done = new CompletableFuture<>();
         host.noteWrite(done); // It stays open if the work is done here, and so counts as applied.

@@ -130,13 +130,10 @@ public sealed interface Request<T> {
         target.put(NOTED).put(note.message()).put(note.onBehalfOf()).put(note.change());
     }
 
-    /// A request that takes its turn in a batch.
-    sealed interface Batched<T> extends Request<T> {
-        Proposal proposal(Caller caller, CompletableFuture<T> done);
-    }
+    /// A request that takes its turn in a batch, and whose answer only says that it is done.
+    sealed interface Batched extends Request<Void> {
+        Proposal proposal(Caller caller, CompletableFuture<Void> done);
 
-    /// A request in a batch whose answer only says that it is done.
-    sealed interface WithoutResult extends Batched<Void> {
         @Override
         default void pack(Void result, Packer target) {}
 
@@ -195,7 +192,7 @@ public sealed interface Request<T> {
     record Resolve(WriteId id, String author) implements FromMemory<WriteOutcome> {
         @Override
         public CompletableFuture<WriteOutcome> answer(OpenStore store) {
-            return ((ReplicaWriter) store.writer()).errands().fence().resolve(id, author);
+            return ((ReplicaWriter) store.writer()).errands().fence.resolve(id, author);
         }
 
         @Override
@@ -215,7 +212,7 @@ public sealed interface Request<T> {
     }
 
     /// Makes a revision the oldest readable one.
-    record Trim(long revision) implements WithoutResult {
+    record Trim(long revision) implements Batched {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
             return new Proposal.Trim(revision, caller, 0, done);
@@ -228,7 +225,7 @@ public sealed interface Request<T> {
     }
 
     /// Moves the revision ahead.
-    record Advance(long revision) implements WithoutResult {
+    record Advance(long revision) implements Batched {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
             return new Proposal.Advance(revision, caller, 0, done);
@@ -241,7 +238,7 @@ public sealed interface Request<T> {
     }
 
     /// Changes the trim state.
-    record ChangeTrim(TrimChange change) implements WithoutResult {
+    record ChangeTrim(TrimChange change) implements Batched {
         @Override
         public Proposal proposal(Caller caller, CompletableFuture<Void> done) {
             return new Proposal.ChangeTrim(change, caller, 0, done);

@@ -290,16 +290,11 @@ public final class Scrub {
             ScrubFile.write(store.directory().disk(), clock.wallMillis());
             whole = true;
         } catch (IOException | RuntimeException e) {
-            note(e);
+            if (!isClosing()) {
+                store.damaged().add("", 0, "the pass ended: " + e.getMessage(), "unknown");
+            }
         } finally {
             finish(whole);
-        }
-    }
-
-    /// Records why a pass broke off, unless it was because the store is closing.
-    private void note(Exception e) {
-        if (!isClosing()) {
-            store.damaged().add("", 0, "the pass ended: " + e.getMessage(), "unknown");
         }
     }
 

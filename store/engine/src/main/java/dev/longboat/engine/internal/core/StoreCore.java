@@ -27,8 +27,8 @@ import dev.longboat.engine.internal.commit.LeaseDraw;
 import dev.longboat.engine.internal.commit.TrimChange;
 import dev.longboat.engine.internal.lsm.ReadState;
 import dev.longboat.engine.internal.lsm.SyncTimer;
+import dev.longboat.engine.internal.read.ReadPath;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
-import dev.longboat.engine.internal.read.WatchPositions;
 import dev.longboat.engine.internal.revert.LargeCommit;
 import dev.longboat.engine.internal.revert.RevertAttempt;
 import dev.longboat.engine.internal.revert.Reverts;
@@ -156,7 +156,7 @@ public final class StoreCore {
     /// Like `Store.renew`, without waiting. A lease that the rights do not allow counts as missing.
     public CompletableFuture<Optional<Duration>> renewAsync(long lease, LeaseRights rights) {
         checkOpen();
-        return intake.given(parts.leader().ask(new Request.Renew(lease, rights), parts));
+        return intake.given(parts.ask(new Request.Renew(lease, rights)));
     }
 
     /// Like `Store.leases`, but a replica asks the leader. A list of thousands is gathered in
@@ -179,7 +179,7 @@ public final class StoreCore {
     /// Deletes the keys of a range in one revision, also if they are too many for a transaction.
     /// It is refused if they do not fit into memory, and otherwise fails like `Store.revert`.
     public Deleted deleteAll(KeyRange keys, String author) {
-        return parts.leader().perform(new Request.DeleteAll(keys, afterOwn("deleteAll", author)), this);
+        return perform(new Request.DeleteAll(keys, afterOwn("deleteAll", author)));
     }
 
     /// Like [#deleteAll], for several deletes and puts that touch no key twice. A put has a value
@@ -189,10 +189,12 @@ public final class StoreCore {
     /// @return the revision of the change; 0 if nothing has changed
     /// @throws InvalidRequestException with the reason `CONFLICT` if one of them has
     public long commitLarge(List<Operation> writes, List<KeyRange> read, long seen, String author) {
-        return parts.leader()
-                .perform(
-                        new Request.CommitLarge(new LargeCommit(writes, read, seen), afterOwn("commitLarge", author)),
-                        this);
+        return perform(new Request.CommitLarge(new LargeCommit(writes, read, seen), afterOwn("commitLarge", author)));
+    }
+
+    /// Has the leader do some work, and waits for it.
+    public <T> T perform(Request.Work<T> work) {
+        return parts.replicator() instanceof ReplicaWriter replica ? replica.perform(work, this) : work.run(this);
     }
 
     /// Tells a listener, in place of any earlier one, the nanoseconds of each sync of commits. It
@@ -255,7 +257,12 @@ public final class StoreCore {
     /// Like [#tryGet(Key, View)], but a replica asks no other node if it [#canAnswer] by itself.
     public Lookup tryGet(Key key, View view, Freshness wanted) {
         beginRead(view, "tryGet");
-        return parts.tryGet(key, view, wanted);
+        ReadPath reads = parts.reads();
+        if (reads.canAnswer(view, wanted)) {
+            return reads.tryGetHere(key, view);
+        }
+        return new Lookup.Unconfirmed(parts.callers()
+                .given(parts.writer(), parts.replicator().barrier().thenApply(_ -> reads.tryGetHere(key, view))));
     }
 
     /// Runs reads for a caller who has passed a `Store.barrier`. They see what this node has, and
@@ -299,9 +306,7 @@ public final class StoreCore {
     /// @throws RevisionException as for `Store.watch`
     public StoreWatch watch(WatchQuery request, Runnable signal) {
         beginAlone("a watch");
-        WatchPositions positions =
-                new WatchPositions(parts.reads(), parts.directory().identity().store());
-        return StoreWatch.begin(positions, parts.health(), parts.writer(), request, signal);
+        return StoreWatch.begin(parts, request, signal);
     }
 
     /// Describes, in a sentence for a log, what was left out at the end of the journal when the
@@ -309,7 +314,11 @@ public final class StoreCore {
     /// short from one that was damaged later. If an acknowledged write is missing, this helps to
     /// find out why.
     public Optional<String> leftOut() {
-        return parts.leftOut();
+        return parts.journal()
+                .cutTail()
+                .map(cut -> cut.file() + ": left out " + cut.bytes() + " bytes from byte " + cut.offset()
+                        + " on, which are not whole frames: a write that was not finished when the store ended, or"
+                        + " damage to one of the last before that");
     }
 
     /// The scrub, which searches for damaged files.

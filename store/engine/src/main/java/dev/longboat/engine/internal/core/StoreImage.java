@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The files of an open store at one revision, in the form in which a separate data directory would
@@ -223,7 +224,12 @@ public final class StoreImage implements MarkedImage.Source {
     /// method tries again.
     static StoreImage of(OpenStore store, Plan plan) {
         try {
-            return takeReadable(store, plan);
+            try {
+                return UnreadableException.unlessDamaged(() -> take(store, plan));
+            } catch (UnreadableException _) {
+                store.settle();
+                return take(store, plan);
+            }
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }
@@ -277,20 +283,12 @@ public final class StoreImage implements MarkedImage.Source {
         }
     }
 
-    private static StoreImage takeReadable(OpenStore store, Plan plan) throws IOException {
-        try {
-            return UnreadableException.unlessDamaged(() -> take(store, plan));
-        } catch (UnreadableException _) {
-            store.settle();
-            return take(store, plan);
-        }
-    }
-
     /// Takes an image with the entries that are not committed. For the store-journal thread.
-    public static StoreImage forSnapshot(OpenStore store, int segmentBytes, UncommittedTail uncommitted)
-            throws IOException {
+    public static StoreImage forSnapshot(StoreCore store) throws IOException {
+        UncommittedTail uncommitted =
+                new UncommittedTail(store.parts().log(), store.ports().randomness());
         Optional<UncommittedTail> tail = Optional.of(uncommitted).filter(it -> !it.isEmpty());
-        return take(store, new Plan(segmentBytes, Optional.empty(), tail));
+        return take(store.parts(), new Plan(store.segmentBytes, Optional.empty(), tail));
     }
 
     private static StoreImage take(OpenStore store, Plan plan) throws IOException {
@@ -303,7 +301,7 @@ public final class StoreImage implements MarkedImage.Source {
                 ManifestState live = store.manifest().state();
                 List<Integer> segments = segments(live);
                 Position durable = store.journal().durable();
-                if (tables(set).equals(tables(live))
+                if (ids(set.tables().stream().map(LiveTable::entry)).equals(ids(live.tables().stream()))
                         && !store.pins().isRetired(segments)
                         && durable.segment() <= segments.getLast()
                         && live.features() == store.manifest().state().features()) {
@@ -328,12 +326,8 @@ public final class StoreImage implements MarkedImage.Source {
         return state.segments().stream().map(ChainedSegment::id).toList();
     }
 
-    private static Set<Long> tables(TableSet set) {
-        return set.tables().stream().map(table -> table.entry().id()).collect(Collectors.toSet());
-    }
-
-    private static Set<Long> tables(ManifestState state) {
-        return state.tables().stream().map(ManifestState.TableEntry::id).collect(Collectors.toSet());
+    private static Set<Long> ids(Stream<ManifestState.TableEntry> tables) {
+        return tables.map(ManifestState.TableEntry::id).collect(Collectors.toSet());
     }
 
     private void make(String name, ByteBuffer bytes) {
@@ -388,12 +382,8 @@ public final class StoreImage implements MarkedImage.Source {
             }
         } catch (NoSuchFileException e) {
             var _ = found(file, new DamagedFileException(file.name(), 0, "the file is missing"));
-            throw new CorruptionException(
-                    "no copy can be made, because " + file.name() + " is missing"
-                            + (store.replicator() instanceof ReplicaWriter
-                                    ? ""
-                                    : "; lbserver recover salvages the rest"),
-                    e);
+            String advice = store.replicator() instanceof ReplicaWriter ? "" : "; lbserver recover salvages the rest";
+            throw new CorruptionException("no copy can be made, because " + file.name() + " is missing" + advice, e);
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }
@@ -469,13 +459,9 @@ public final class StoreImage implements MarkedImage.Source {
                 // The check of a good copy says nothing about what was read before the repair.
                 boolean isReplaced = stamp != null
                         && (stamp % 2 == 1 || stamp != store.damaged().replacementStamp(file.name()));
+                String problem = "it was being repaired while it was copied";
                 return isReplaced
-                        ? Optional.of(new ScrubFinding(
-                                file.name(),
-                                from,
-                                "it was being repaired while it was copied",
-                                "unknown",
-                                reached.commitMillis()))
+                        ? Optional.of(new ScrubFinding(file.name(), from, problem, "unknown", reached.commitMillis()))
                         : Optional.empty();
             });
         } catch (UnreadableException e) {
@@ -513,7 +499,7 @@ public final class StoreImage implements MarkedImage.Source {
             }
             case SEGMENT, TAIL -> {
                 if (from < to) {
-                    ChainedSegment whole = segmentOf(file);
+                    ChainedSegment whole = state.segment(file.name()).orElseThrow();
                     new JournalVerifier(disk(), id(), (_, _, _, _) -> {})
                             .verify(new ChainedSegment(whole.id(), whole.generation(), (int) to), (int)
                                     Math.max(from, JournalFiles.FIRST_FRAME_OFFSET));
@@ -525,13 +511,6 @@ public final class StoreImage implements MarkedImage.Source {
     private LiveTable tableOf(ImageFile file) {
         return tables.stream()
                 .filter(table -> Table.nameOf(table.entry().id()).equals(file.name()))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private ChainedSegment segmentOf(ImageFile file) {
-        return state.segments().stream()
-                .filter(segment -> JournalFiles.nameOf(segment.id()).equals(file.name()))
                 .findFirst()
                 .orElseThrow();
     }

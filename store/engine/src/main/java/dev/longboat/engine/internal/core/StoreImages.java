@@ -29,11 +29,13 @@ import java.util.Set;
 /// one thread at a time.
 public final class StoreImages {
     private final StoreCore store;
+    private final OpenStore parts;
     private Optional<RevisionScan> last = Optional.empty();
     private boolean isStopping;
 
     public StoreImages(StoreCore store) {
         this.store = store;
+        this.parts = store.parts();
     }
 
     /// Returns an image like `StoreCore.image`.
@@ -53,7 +55,7 @@ public final class StoreImages {
         try (Image image = store.image()) {
             return CheckpointWriter.write(
                     image,
-                    store.ports().renewed(store.parts().directory().identity()),
+                    store.ports().renewed(parts.directory().identity()),
                     store.ports().disk(),
                     directory);
         }
@@ -79,18 +81,18 @@ public final class StoreImages {
     /// Ends compaction and the expiry of leases, and flushes the store, so that an image has the
     /// files that a close leaves. The store must be closed soon.
     public void settleForClose() throws IOException {
-        store.parts().lessorDriver().ifPresent(LessorDriver::close);
-        store.parts().lessor().close();
-        store.parts().background().stopCompacting();
-        store.parts().settle();
-        if (!store.parts().state().active().isEmpty()) {
-            store.parts().settle(); // The last entry of the lessor has come after the seal.
+        parts.lessorDriver().ifPresent(LessorDriver::close);
+        parts.lessor().close();
+        parts.background().stopCompacting();
+        parts.settle();
+        if (!parts.state().active().isEmpty()) {
+            parts.settle(); // The last entry of the lessor has come after the seal.
         }
     }
 
     /// Returns the newest revision that may have done more than end a lease.
     public long lastWrite() {
-        return store.parts().lessor().ends().lastWriteUpTo(store.parts().state().revision());
+        return parts.lessor().ends().lastWriteUpTo(parts.state().revision());
     }
 
     /// Returns an internal part, without making its type public: `FileRepair` or `ScheduleSlot`.
@@ -98,8 +100,7 @@ public final class StoreImages {
         if (type == ScheduleSlot.class) {
             return type.cast(store.schedule());
         }
-        return type.cast(FileRepair.of(
-                store.parts().files(), store.parts().pins(), store.parts().writer()));
+        return type.cast(FileRepair.of(parts.files(), parts.pins(), parts.writer()));
     }
 
     /// Whether an image of this class keeps old files while the disk is short or a vacuum waits.
@@ -120,12 +121,12 @@ public final class StoreImages {
 
     /// Whether the store has applied an entry above this index.
     public boolean hasEntryAfter(long entry) {
-        return store.parts().state().index() > entry;
+        return parts.state().index() > entry;
     }
 
     /// Whether the store has given up a table or a segment of a backup that was taken from it.
     public boolean hasDroppedFileOf(BackupCatalogue backup) {
-        ManifestState state = store.parts().manifest().state();
+        ManifestState state = parts.manifest().state();
         Set<String> live = new HashSet<>();
         state.tables().forEach(table -> live.add(Table.nameOf(table.id())));
         state.segments().forEach(segment -> live.add(JournalFiles.nameOf(segment.id())));
@@ -137,7 +138,7 @@ public final class StoreImages {
 
     /// Whether a backup lacks bytes of a table or a sealed segment, and so could not repair it.
     public boolean hasFileBeyond(BackupCatalogue backup) {
-        ManifestState state = store.parts().manifest().state();
+        ManifestState state = parts.manifest().state();
         Map<String, Long> held = new HashMap<>();
         backup.files().forEach(file -> held.put(file.name(), file.bytes()));
         long headerBytes = JournalFiles.FIRST_FRAME_OFFSET;
@@ -155,12 +156,7 @@ public final class StoreImages {
 
     /// Whether the store has all changes of the backup with this mark.
     public boolean descendsFrom(int identity, long run, long revision, long commitMillis) {
-        return store.ancestry.includes(new BackupMark(
-                store.parts().directory().identity().store().getLeastSignificantBits(),
-                identity,
-                run,
-                revision,
-                commitMillis));
+        return store.ancestry.includes(store.ancestry.markOf(identity, run, revision, commitMillis));
     }
 
     /// Records how far the store had come when its server started, which reveals a rollback even
@@ -180,12 +176,12 @@ public final class StoreImages {
     /// Whether the store was made to replace one whose last backup had this revision and time: it
     /// comes from that state, or was restored afterwards.
     public boolean replaces(long revision, long takenMillis) {
-        return store.parts().state().past().restorations().stream()
+        return parts.state().past().restorations().stream()
                 .filter(restoration -> restoration.resumed() > revision)
                 .findFirst()
                 .map(restoration -> restoration.backup() >= revision || restoration.atMillis() >= takenMillis)
                 .orElseGet(() -> !store.isReplica()
-                        && store.parts().state().revision() >= revision
-                        && store.parts().directory().identity().createdMillis() >= takenMillis);
+                        && parts.state().revision() >= revision
+                        && parts.directory().identity().createdMillis() >= takenMillis);
     }
 }

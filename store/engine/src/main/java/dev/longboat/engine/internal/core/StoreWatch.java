@@ -12,8 +12,6 @@ import dev.longboat.api.WatchQuery;
 import dev.longboat.api.internal.PinnedBatch;
 import dev.longboat.api.internal.WatchPosition;
 import dev.longboat.engine.internal.base.Failures;
-import dev.longboat.engine.internal.base.StoreHealth;
-import dev.longboat.engine.internal.commit.Writer;
 import dev.longboat.engine.internal.lsm.AppliedState;
 import dev.longboat.engine.internal.lsm.ChangeFeed;
 import dev.longboat.engine.internal.lsm.ChangedKeys;
@@ -68,8 +66,7 @@ public final class StoreWatch extends AbstractWatch {
 
     private final ReadPath reads;
     private final WatchPositions positions;
-    private final StoreHealth health;
-    private final Writer writer;
+    private final OpenStore store;
     private final ChangeFeed feed;
     private final WatchQuery request;
     private final Watcher watcher;
@@ -114,9 +111,10 @@ public final class StoreWatch extends AbstractWatch {
     private volatile boolean closed;
 
     /// Does what `Store.watch` says.
-    static StoreWatch begin(
-            WatchPositions positions, StoreHealth health, Writer writer, WatchQuery request, Runnable signal) {
-        ReadPath reads = positions.reads();
+    static StoreWatch begin(OpenStore store, WatchQuery request, Runnable signal) {
+        ReadPath reads = store.reads();
+        WatchPositions positions =
+                new WatchPositions(reads, store.directory().identity().store());
         if (!request.position().isEmpty()) {
             positions.check(WatchPosition.parse(request.position()));
         }
@@ -131,7 +129,7 @@ public final class StoreWatch extends AbstractWatch {
         long from = request.fromRevision() == 0 ? state.revision() + 1 : request.fromRevision();
         reach.checkKept(request.keys(), from);
         state.past().checkFollowed(from);
-        return new StoreWatch(positions, health, writer, request, from, signal);
+        return new StoreWatch(store, positions, request, from, signal);
     }
 
     private static void checkServed(ReadPath reads, WatchQuery request) {
@@ -140,19 +138,12 @@ public final class StoreWatch extends AbstractWatch {
         }
     }
 
-    private StoreWatch(
-            WatchPositions positions,
-            StoreHealth health,
-            Writer writer,
-            WatchQuery request,
-            long from,
-            Runnable signal) {
+    private StoreWatch(OpenStore store, WatchPositions positions, WatchQuery request, long from, Runnable signal) {
         super(Math.min(from - 1, positions.reads().state().revision()));
         this.positions = positions;
         this.reads = positions.reads();
         this.liveFrom = request.fromRevision() == 0 ? from : reads.state().revision() + 1;
-        this.health = health;
-        this.writer = writer;
+        this.store = store;
         this.feed = reads.state().feed();
         this.request = request;
         this.next = from;
@@ -240,8 +231,10 @@ public final class StoreWatch extends AbstractWatch {
 
     private PinnedBatch batch(long through) {
         woken.drainPermits();
-        checkOpen();
-        health.check();
+        if (closed) {
+            throw new StoreClosedException("the watch is closed");
+        }
+        store.health().check();
         checkServed(reads, request);
         ReadState read = beginRead();
         boolean kept = false;
@@ -255,7 +248,7 @@ public final class StoreWatch extends AbstractWatch {
             throw Failures.ofRead(e);
         } finally {
             if (!kept) {
-                release(read);
+                read.close();
             }
             if (closed) {
                 endPass();
@@ -270,7 +263,7 @@ public final class StoreWatch extends AbstractWatch {
         lent.set(read);
         return () -> {
             lent.compareAndSet(read, null);
-            release(read);
+            read.close();
         };
     }
 
@@ -303,18 +296,8 @@ public final class StoreWatch extends AbstractWatch {
     private void endRevision() {
         ReadState read = unfinished.getAndSet(null);
         if (read != null) {
-            release(read);
+            read.close();
         }
-    }
-
-    private void checkOpen() {
-        if (closed) {
-            throw new StoreClosedException("the watch is closed");
-        }
-    }
-
-    private void release(ReadState read) {
-        read.close();
     }
 
     /// Like [#poll()], but if there are no events, waits until there are some or until `patience`
@@ -333,7 +316,7 @@ public final class StoreWatch extends AbstractWatch {
 
     private PinnedBatch awaitWhole(Duration patience) {
         if (patience.isPositive()) {
-            writer.checkMayWait();
+            store.writer().checkMayWait();
         }
         PinnedBatch batch = whole();
         if (!batch.events().isEmpty() || batch.more() || !patience.isPositive()) {

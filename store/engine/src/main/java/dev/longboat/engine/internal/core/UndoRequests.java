@@ -16,6 +16,7 @@ import dev.longboat.disk.Unpacker;
 import dev.longboat.engine.internal.wire.TransactionCodec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// The [Request]s that take changes back. Without a start they have the form of release 1.5.0,
 /// whose results lack the change and the reasons. Immutable; holds no state.
@@ -58,12 +59,10 @@ final class UndoRequests {
     private static void pack(LeftAlone left, boolean hasReasons, Packer target) {
         if (hasReasons) {
             target.put(left.changed()).put(left.lost()).put(left.leased()).put(left.expired());
-            target.put(
-                    left.named(),
-                    key -> target.put(key.key().stored())
-                            .put(key.reason())
-                            .put(key.revision())
-                            .put(key.author()));
+            target.put(left.named(), key -> {
+                target.put(key.key().stored()).put(key.reason());
+                target.put(key.revision()).put(key.author());
+            });
         } else {
             pack(left.keys(), target.put(left.total()));
         }
@@ -73,16 +72,9 @@ final class UndoRequests {
         if (!hasReasons) {
             return LeftAlone.unexplained(source.u64(), keys(source));
         }
-        return new LeftAlone(
-                source.u64(),
-                source.u64(),
-                source.u64(),
-                source.u64(),
-                source.list(() -> new LeftKey(
-                        Key.ofStored(source.bytes()),
-                        source.oneOf(LeftKey.Reason.values()),
-                        source.u64(),
-                        source.text())));
+        Supplier<LeftKey> key = () -> new LeftKey(
+                Key.ofStored(source.bytes()), source.oneOf(LeftKey.Reason.values()), source.u64(), source.text());
+        return new LeftAlone(source.u64(), source.u64(), source.u64(), source.u64(), source.list(key));
     }
 
     private static void pack(Undone undone, boolean hasReasons, Packer target) {

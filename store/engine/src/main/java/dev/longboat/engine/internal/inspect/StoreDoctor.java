@@ -25,13 +25,7 @@ import java.util.function.Consumer;
 ///
 /// Confined to the thread that calls it.
 public final class StoreDoctor {
-    private final Disk disk;
-    private final Consumer<String> out;
-
-    private StoreDoctor(Disk disk, Consumer<String> out) {
-        this.disk = disk;
-        this.out = out;
-    }
+    private StoreDoctor() {}
 
     /// Examines a directory.
     ///
@@ -64,21 +58,17 @@ public final class StoreDoctor {
                     + " repaired: its next start does all that a repair would do");
         }
         try (Closeable _ = repair ? disk.lock(DataDirectory.LOCK) : StoreVerifier.lock(disk)) {
-            return new StoreDoctor(disk, out).examine(repair);
+            StoreReport report = StoreVerifier.verify(disk, line -> out.accept("read    " + line));
+            report.findings().forEach(finding -> tell(finding, out));
+            out.accept(summary(report));
+            if (repair) {
+                repair(disk, report, out);
+            }
+            return report;
         }
     }
 
-    private StoreReport examine(boolean repair) throws IOException {
-        StoreReport report = StoreVerifier.verify(disk, line -> out.accept("read    " + line));
-        report.findings().forEach(this::tell);
-        out.accept(summary(report));
-        if (repair) {
-            repair(report);
-        }
-        return report;
-    }
-
-    private void tell(Finding finding) {
+    private static void tell(Finding finding, Consumer<String> out) {
         String kind = switch (finding.kind()) {
             case DAMAGE -> "DAMAGE  ";
             case TAIL -> "tail    ";
@@ -101,7 +91,7 @@ public final class StoreDoctor {
                 : "damaged; whole are " + read;
     }
 
-    private void repair(StoreReport report) throws IOException {
+    private static void repair(Disk disk, StoreReport report, Consumer<String> out) throws IOException {
         if (!report.isSound()) {
             out.accept("nothing was repaired: while something is damaged, leftovers may be what is left of it");
             return;
@@ -109,8 +99,8 @@ public final class StoreDoctor {
         boolean repaired = false;
         for (Finding finding : report.findings()) {
             switch (finding.kind()) {
-                case LEFTOVER -> remove(finding.file());
-                case TAIL -> cut(finding.file(), finding.offset());
+                case LEFTOVER -> out.accept(remove(disk, finding.file()));
+                case TAIL -> out.accept(cut(disk, finding.file(), finding.offset()));
                 case DAMAGE, STRANGER -> {}
             }
             repaired |= finding.kind() != Finding.Kind.STRANGER;
@@ -120,23 +110,23 @@ public final class StoreDoctor {
         }
     }
 
-    private void remove(String file) throws IOException {
+    /// Deletes a file, and returns the line for the report.
+    private static String remove(Disk disk, String file) throws IOException {
         disk.delete(file);
         disk.syncDirectory(file.contains("/") ? file.substring(0, file.lastIndexOf('/')) : "");
-        out.accept("removed " + file);
+        return "removed " + file;
     }
 
-    /// Cuts off the end of a file. A file with a second hard link is left as it is, because both
-    /// names share the bytes.
-    private void cut(String file, long end) throws IOException {
+    /// Cuts off the end of a file, and returns the line for the report. A file with a second hard
+    /// link is left as it is, because both names share the bytes.
+    private static String cut(Disk disk, String file, long end) throws IOException {
         if (disk.linkCount(file) > 1) {
-            out.accept("kept    " + file + ": it has a second name");
-            return;
+            return "kept    " + file + ": it has a second name";
         }
         try (DiskFile segment = disk.openToWrite(file, WriteMode.BUFFERED)) {
             segment.truncate(end);
             segment.sync(SyncKind.FULL);
         }
-        out.accept("cut     " + file + " at byte " + end);
+        return "cut     " + file + " at byte " + end;
     }
 }

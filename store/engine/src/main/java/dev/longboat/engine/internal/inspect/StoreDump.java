@@ -82,13 +82,9 @@ public final class StoreDump {
             return;
         }
         Identity identity = found.get();
-        out.accept(String.format(
-                Locale.ROOT,
-                "IDENTITY  format %d  store %s  node %s  created %s",
-                identity.formatVersion(),
-                identity.store(),
-                HexFormat.of().toHexDigits(identity.node()),
-                Instant.ofEpochMilli(identity.createdMillis())));
+        out.accept("IDENTITY  format " + identity.formatVersion() + "  store " + identity.store() + "  node "
+                + HexFormat.of().toHexDigits(identity.node()) + "  created "
+                + Instant.ofEpochMilli(identity.createdMillis()));
         new StoreDump(disk, identity.store(), out).describe();
     }
 
@@ -145,13 +141,11 @@ public final class StoreDump {
 
     private void describe(int at, long sequence, ManifestEdit edit) {
         String text = switch (edit) {
-            case ManifestEdit.Whole whole ->
-                "whole     " + applied(whole.state().applied()) + "  segments "
-                        + whole.state().segments().stream()
-                                .map(StoreDump::segment)
-                                .toList()
+            case ManifestEdit.Whole(ManifestState whole) ->
+                "whole     " + applied(whole.applied()) + "  segments "
+                        + whole.segments().stream().map(StoreDump::segment).toList()
                         + "  tables "
-                        + whole.state().tables().stream()
+                        + whole.tables().stream()
                                 .map(ManifestState.TableEntry::id)
                                 .toList();
             case ManifestEdit.Chained chained ->

@@ -18,7 +18,6 @@ import dev.longboat.engine.internal.core.ReplicaHost;
 import dev.longboat.engine.internal.core.ReplicaWriter;
 import dev.longboat.engine.internal.core.StoreImage;
 import dev.longboat.engine.internal.lsm.EntryLog;
-import dev.longboat.engine.internal.lsm.UncommittedTail;
 import dev.longboat.engine.internal.repair.OpenImages;
 import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.engine.internal.shared.StorePorts;
@@ -57,14 +56,12 @@ public final class Replica implements AutoCloseable {
     private final OpenStore parts;
     private final EntryLog log;
     private final ReplicaWriter writer;
-    private final int segmentBytes;
 
-    private Replica(Store store, ReplicaWriter writer, int segmentBytes) {
+    private Replica(Store store, ReplicaWriter writer) {
         this.store = store;
         this.parts = store.core().parts();
         this.log = parts.log();
         this.writer = writer;
-        this.segmentBytes = segmentBytes;
         writer.errands().attach(store.core());
     }
 
@@ -73,7 +70,7 @@ public final class Replica implements AutoCloseable {
     /// @throws StoreException as for [Store#open(StorePorts, StoreOptions)]
     public static Replica open(StorePorts ports, StoreOptions options, ReplicaHost host) {
         ReplicaWriter writer = new ReplicaWriter(ports, host);
-        return new Replica(Store.open(ports, options, writer), writer, options.segmentBytes());
+        return new Replica(Store.open(ports, options, writer), writer);
     }
 
     /// The store. It is closed with the replica, and in no other way.
@@ -345,7 +342,7 @@ public final class Replica implements AutoCloseable {
     public Image openImage() throws IOException {
         log.sync();
         try {
-            return StoreImage.forSnapshot(parts, segmentBytes, new UncommittedTail(log, writer.randomness()));
+            return StoreImage.forSnapshot(store.core());
         } catch (IOException e) {
             writer.proposeOwn(Proposal.Seal.endingDraft(new CompletableFuture<>()));
             throw Failures.ofRead(e);

@@ -44,7 +44,7 @@ record CopyCheck(Disk disk, UUID store, ManifestState live, String file) {
 
     /// Returns how long the file must be; empty if the store does not need it.
     OptionalLong bytes() throws IOException {
-        Optional<ChainedSegment> segment = segment();
+        Optional<ChainedSegment> segment = live.segment(file);
         if (segment.isPresent()) {
             return OptionalLong.of(
                     segment.get().isOpen()
@@ -57,19 +57,13 @@ record CopyCheck(Disk disk, UUID store, ManifestState live, String file) {
                 .findAny();
     }
 
-    private Optional<ChainedSegment> segment() {
-        return live.segments().stream()
-                .filter(segment -> JournalFiles.nameOf(segment.id()).equals(file))
-                .findAny();
-    }
-
     private Disk with(String copy) {
         return ReadingDisk.withCopy(disk, file, copy);
     }
 
     /// Whether a copy, or the file itself, would pass the scrub.
     boolean isSound(String copy) throws IOException {
-        Optional<ChainedSegment> open = segment().filter(ChainedSegment::isOpen);
+        Optional<ChainedSegment> open = live.segment(file).filter(ChainedSegment::isOpen);
         return passes(() -> {
             new FileCheck(with(copy), store).verify(file, live, Position.START);
             return open.isEmpty() || keepsEnd(copy, open.get());
@@ -89,7 +83,7 @@ record CopyCheck(Disk disk, UUID store, ManifestState live, String file) {
 
     /// Whether a sound copy from a backup is one of this very file.
     boolean isSameFile(String copy, IndexHeader backup) throws IOException {
-        Optional<ChainedSegment> segment = segment();
+        Optional<ChainedSegment> segment = live.segment(file);
         return segment.isEmpty()
                 || hasSameBlock(copy, 0)
                 || passes(() -> backup.mark().run() != 0 && new RunsFile(disk).hasGiven(backup.mark()))
@@ -125,8 +119,7 @@ record CopyCheck(Disk disk, UUID store, ManifestState live, String file) {
         try (DiskFile source = disk.openToReadCached(name)) {
             source.readFully(target, pointer.offset());
         }
-        Position at = new Position(pointer.segment(), pointer.offset());
-        if (!pointer.equals(Pointer.to(at, pointer.generation(), target.slice(0, pointer.length())))) {
+        if (!pointer.matches(target.slice(0, pointer.length()))) {
             throw new DamagedFileException(name, pointer.offset(), "it has another value");
         }
     }

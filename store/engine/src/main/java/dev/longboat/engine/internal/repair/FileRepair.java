@@ -6,7 +6,6 @@ import dev.longboat.backup.internal.BackupListing;
 import dev.longboat.backup.internal.IndexCodec;
 import dev.longboat.backup.internal.IndexHeader;
 import dev.longboat.backup.internal.ObjectStore;
-import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.DataDirectory;
 import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFile;
@@ -24,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
@@ -97,17 +97,12 @@ public final class FileRepair implements Closeable {
         IndexCodec codec = new IndexCodec(backups);
         Set<List<FileCopy.Placed>> tried = new HashSet<>();
         for (long number : BackupListing.numbersAfter(backups, 0).reversed()) {
-            BackupIndex backup;
-            try {
-                backup = codec.read(number);
-            } catch (DamagedFileException | NoSuchFileException _) {
-                continue;
-            }
-            List<FileCopy.Placed> differences =
-                    backup.header().store().equals(store) ? copy.differences(backup) : List.of();
+            Optional<BackupIndex> backup =
+                    codec.readIfWhole(number).filter(it -> it.header().store().equals(store));
+            List<FileCopy.Placed> differences = backup.isPresent() ? copy.differences(backup.get()) : List.of();
             if (!differences.isEmpty()
                     && tried.add(differences)
-                    && attempt(check, copy, differences, backup.header(), backups)) {
+                    && attempt(check, copy, differences, backup.orElseThrow().header(), backups)) {
                 return OptionalLong.of(number);
             }
         }

@@ -44,11 +44,10 @@ public record PieceExchange(StoreFiles store, ValueReader values, EntryLog log, 
     public Optional<CommittedVersion> versionOf(PieceQuery query, long appliedTerm) {
         TableSet set = store.state().hold();
         try {
-            return set.find(query.storedKey(), query.revision())
-                    .filter(change -> change.at().revision() == query.revision())
-                    .flatMap(change -> change instanceof Change.Put put
-                            ? Optional.of(new CommittedVersion(put, appliedTerm))
-                            : Optional.empty());
+            return set.find(query.storedKey(), query.revision()).orElse(null) instanceof Change.Put put
+                            && put.at().revision() == query.revision()
+                    ? Optional.of(new CommittedVersion(put, appliedTerm))
+                    : Optional.empty();
         } catch (IOException | StoreException _) {
             return Optional.empty();
         } finally {
@@ -98,7 +97,9 @@ public record PieceExchange(StoreFiles store, ValueReader values, EntryLog log, 
             Map<WantedPiece, Piece> written = new LinkedHashMap<>();
             for (Map.Entry<WantedPiece, PieceCopy> each : copies.entrySet()) {
                 PieceCopy copy = each.getValue();
-                written.put(each.getKey(), new Piece(append(copy.bytes()), copy.compression(), copy.length()));
+                written.put(
+                        each.getKey(),
+                        new Piece(log.appendMoved(0, 0, copy.bytes()), copy.compression(), copy.length()));
             }
             KeyList keys = new KeyList();
             written.keySet().forEach(piece -> keys.add(piece.storedKey(), piece.damaged.revision()));
@@ -114,10 +115,6 @@ public record PieceExchange(StoreFiles store, ValueReader values, EntryLog log, 
         }
     }
 
-    private Pointer append(ByteBuffer bytes) throws IOException {
-        return log.appendMoved(0, 0, bytes);
-    }
-
     private void addToMap(WantedPiece map, Piece piece) throws IOException {
         if (piece.length() > 0) {
             map.pinned = map.pinned.or(() -> Optional.of(log.pins().pin()));
@@ -125,7 +122,7 @@ public record PieceExchange(StoreFiles store, ValueReader values, EntryLog log, 
             map.fetched.add(piece);
         }
         if (map.missingBytes() == 0 && map.damaged.value() instanceof Stored.Scattered value) {
-            Pointer place = append(ExtentMap.encode(map.fetched, value.compressed()));
+            Pointer place = log.appendMoved(0, 0, ExtentMap.encode(map.fetched, value.compressed()));
             log.sync();
             replace(map, place);
         }

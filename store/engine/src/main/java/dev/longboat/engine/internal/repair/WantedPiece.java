@@ -2,6 +2,7 @@ package dev.longboat.engine.internal.repair;
 
 import dev.longboat.engine.internal.lsm.DamagedPiece;
 import dev.longboat.engine.internal.lsm.SegmentPins;
+import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Piece;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,15 +30,10 @@ public final class WantedPiece {
 
     /// What the other nodes are to be asked next.
     public PieceQuery query() {
-        byte[] key = storedKey();
+        Pointer place = damaged.pointer();
         return isMap()
-                ? new PieceQuery(key, damaged.revision(), fetched.size(), 0, 0)
-                : new PieceQuery(
-                        key,
-                        damaged.revision(),
-                        damaged.number(),
-                        damaged.pointer().length(),
-                        damaged.pointer().crc32c());
+                ? new PieceQuery(storedKey(), damaged.revision(), fetched.size(), 0, 0)
+                : new PieceQuery(storedKey(), damaged.revision(), damaged.number(), place.length(), place.crc32c());
     }
 
     byte[] storedKey() {

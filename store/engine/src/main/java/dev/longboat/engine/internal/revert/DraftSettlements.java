@@ -55,11 +55,9 @@ final class DraftSettlements {
         UnsharedKeys unshared = UnsharedKeys.of(history.newest(SiteKeys.UNSHARED));
         return (storedKey, keysDelta, valueRevision, change) -> {
             Key key = Key.ofStored(storedKey);
-            next.change(
-                    storedKey,
-                    keysDelta,
-                    valueRevision,
-                    change instanceof Change.Put put && unshared.readOnly().contains(key) ? asRival(put) : change);
+            Change made =
+                    change instanceof Change.Put put && unshared.readOnly().contains(key) ? asRival(put) : change;
+            next.change(storedKey, keysDelta, valueRevision, made);
             if (StoredKeys.isData(storedKey) && (change instanceof Change.Put || !unshared.isWithdrawn(key))) {
                 var _ = unlessDamaged(() -> settle(key));
             }
@@ -69,13 +67,9 @@ final class DraftSettlements {
     /// A put of a read-only key takes no new ordinal; see `RefusedWrites`.
     private static Change asRival(Change.Put put) {
         Moment at = put.at();
+        long ordinal = at.ordinal() - 1;
         Moment rival = new Moment(
-                at.revision(),
-                at.subRevision(),
-                at.ordinal() - 1,
-                at.stamp(),
-                at.previousRevision(),
-                at.removalRevision());
+                at.revision(), at.subRevision(), ordinal, at.stamp(), at.previousRevision(), at.removalRevision());
         return new Change.Put(rival.by(at.author()), put.createRevision(), put.version(), put.lease(), put.value());
     }
 

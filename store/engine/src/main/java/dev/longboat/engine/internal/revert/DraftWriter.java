@@ -102,19 +102,10 @@ public final class DraftWriter {
         return new Draft(id, chunks);
     }
 
-    /// Returns the draft of another node with the values where they are on this one. The store must
-    /// be at the revision on which the draft builds.
+    /// Adds the next chunk of another node's draft, with the values where they are on this one. The
+    /// store must be at the revision on which the draft builds.
     ///
     /// @param set finds the older versions whose values come back
-    public Draft translated(Draft other, RowSource set) throws IOException {
-        for (DraftChunk chunk : other.chunks()) {
-            translate(chunk, set);
-        }
-        return finish(other.id());
-    }
-
-    /// Does what [#translated] does, for the next chunk only.
-    ///
     /// @return this writer
     public DraftWriter translate(DraftChunk chunk, RowSource set) throws IOException {
         for (DraftRow row : chunk.decodedRows()) {

@@ -13,6 +13,7 @@ import dev.longboat.engine.internal.lease.Lessor;
 import dev.longboat.engine.internal.lsm.ChangeFeed;
 import dev.longboat.engine.internal.lsm.NoteRow;
 import dev.longboat.engine.internal.lsm.ReadState;
+import dev.longboat.engine.internal.lsm.ValueReader;
 import dev.longboat.engine.internal.lsm.Watcher;
 import dev.longboat.engine.internal.read.Notes;
 import dev.longboat.engine.internal.read.ReadPath;
@@ -75,18 +76,14 @@ public final class RevertAttempt implements AutoCloseable {
         /// Once an attempt has found where the batch ends, keys beyond that disturb none.
         public static Plan of(Revert revert) {
             AtomicReference<Optional<Key>> end = new AtomicReference<>(Optional.empty());
-            return new Plan(
-                    revert.keys().without(revert.leftOut()),
-                    storedKey -> end.get()
-                            .filter(key -> Arrays.compareUnsigned(storedKey, key.stored()) >= 0)
-                            .isEmpty(),
-                    revert.revision(),
-                    reversal -> {
-                        reversal.run(
-                                revert, end.get().map(revert.keys()::before).orElse(revert.keys()));
-                        end.get().ifPresent(reversal::endBefore);
-                        end.set(reversal.next());
-                    });
+            Predicate<byte[]> isBeforeEnd = storedKey -> end.get()
+                    .filter(key -> Arrays.compareUnsigned(storedKey, key.stored()) >= 0)
+                    .isEmpty();
+            return new Plan(revert.keys().without(revert.leftOut()), isBeforeEnd, revert.revision(), reversal -> {
+                reversal.run(revert, end.get().map(revert.keys()::before).orElse(revert.keys()));
+                end.get().ifPresent(reversal::endBefore);
+                end.set(reversal.next());
+            });
         }
     }
 
@@ -103,11 +100,9 @@ public final class RevertAttempt implements AutoCloseable {
     public record Parts(ReadPath reads, Writer writer, Lessor lessor, int extentBytes, BooleanSupplier keepsNotes) {
         /// Returns a reversal that changes nothing.
         Reversal preview(ReadState read, long revision, Reversal.Sink sink) {
-            return new Reversal(
-                    read,
-                    revision,
-                    new Reversal.Setting(
-                            reads.values(), new KnownValues(), Author.NOBODY, lessor.realMillis(), sink, () -> false));
+            Reversal.Setting setting = new Reversal.Setting(
+                    reads.values(), new KnownValues(), Author.NOBODY, lessor.realMillis(), sink, () -> false);
+            return new Reversal(read, revision, setting);
         }
     }
 
@@ -121,42 +116,22 @@ public final class RevertAttempt implements AutoCloseable {
     private final ReadState read;
     private final Draft draft;
     private final Reversal found;
-    private final LeftLeases leases;
-    private final JoinedLeases joined;
+    private final DraftLeases leases;
 
     /// Whether an entry may still commit the draft. The journal keeps this object, and not the
     /// attempt.
     private final AtomicBoolean isOpen = new AtomicBoolean(true);
-
-    private RevertAttempt(
-            Parts parts,
-            Plan plan,
-            Author author,
-            List<Watcher> watchers,
-            ReadState read,
-            Draft draft,
-            Reversal found,
-            LeftLeases leases,
-            JoinedLeases joined) {
-        this.parts = parts;
-        this.plan = plan;
-        this.author = author;
-        this.watchers = watchers;
-        this.read = read;
-        this.draft = draft;
-        this.found = found;
-        this.leases = leases;
-        this.joined = joined;
-    }
 
     /// Works out what is to be done. If the author is new, the row with their name comes first.
     ///
     /// @param name that of the author; empty for nobody
     /// @param id the id of the draft
     /// @throws dev.longboat.api.InvalidRequestException when the rows do not fit into memory
-    static RevertAttempt of(Parts parts, Plan plan, String name, long id, MemoryBudget memory) throws IOException {
+    RevertAttempt(Parts parts, Plan plan, String name, long id, MemoryBudget memory) throws IOException {
+        this.parts = parts;
+        this.plan = plan;
         ChangeFeed feed = parts.reads().state().feed();
-        List<Watcher> watchers = Stream.concat(
+        this.watchers = Stream.concat(
                         plan.keys().stream().map(keys -> new Watcher(keys, plan.matters(), 0, () -> {})),
                         Stream.of(DraftSettlements.watcher(plan)))
                 .toList();
@@ -171,33 +146,25 @@ public final class RevertAttempt implements AutoCloseable {
                 Thread.onSpinWait();
                 read = parts.reads().begin(View.at(plan.revision()));
             }
+            this.read = read;
+            ValueReader values = parts.reads().values();
             DraftWriter writer = new DraftWriter(
-                    parts.reads().values(),
-                    parts.extentBytes(),
-                    Optional.of(memory).filter(_ -> !plan.maySplit()));
-            Author author = author(parts, name);
+                    values, parts.extentBytes(), Optional.of(memory).filter(_ -> !plan.maySplit()));
+            this.author = author(parts, name);
             if (author.isNew()) {
                 writer.add(author.storedKey(), 0, 0, author.row(Moment.NEVER));
             }
-            LeftLeases leases = new LeftLeases(parts.reads().state(), parts.lessor(), read);
-            JoinedLeases joined = new JoinedLeases(read, author);
-            Reversal.Sink sink = leases.before(
-                    joined.before(new DraftSettlements(read, parts.reads().values(), writer::add).sink()));
-            Reversal reversal = new Reversal(
+            this.leases = new DraftLeases(read, author);
+            Reversal.Sink sink = leases.before(new DraftSettlements(read, values, writer::add).sink());
+            BooleanSupplier isFull = () -> plan.maySplit() && writer.exceeds(memory);
+            long realMillis = parts.lessor().realMillis();
+            this.found = new Reversal(
                     read,
                     plan.revision(),
-                    new Reversal.Setting(
-                            parts.reads().values(),
-                            plan.known(),
-                            author,
-                            parts.lessor().realMillis(),
-                            sink,
-                            () -> plan.maySplit() && writer.exceeds(memory)));
-            plan.work().run(reversal);
-            RevertAttempt attempt =
-                    new RevertAttempt(parts, plan, author, watchers, read, writer.finish(id), reversal, leases, joined);
+                    new Reversal.Setting(values, plan.known(), author, realMillis, sink, isFull));
+            plan.work().run(found);
+            this.draft = writer.finish(id);
             isDone = true;
-            return attempt;
         } finally {
             if (!isDone) {
                 watchers.forEach(feed::unregister);
@@ -273,7 +240,7 @@ public final class RevertAttempt implements AutoCloseable {
         };
         parts.writer().propose(new Proposal.CommitDraft(draft, noting, this::isCurrent, caller, done));
         OptionalLong revision = parts.writer().await(done);
-        revision.ifPresent(_ -> leases.endEmpty());
+        revision.ifPresent(_ -> parts.lessor().endIfEmpty(leases.left()));
         return revision.stream()
                 .mapToObj(made -> new Committed(change.get() == 0 ? made : change.get(), made))
                 .findAny();
@@ -292,7 +259,7 @@ public final class RevertAttempt implements AutoCloseable {
         return (plan.revision() == 0 || reach.horizon() <= plan.revision())
                 && forgotten(reach).equals(forgotten(read.reach()))
                 && reach.versionsMax() == read.reach().versionsMax()
-                && joined.areCurrent()
+                && leases.areCurrent()
                 && author(parts, author.name()).equals(author);
     }
 

@@ -45,13 +45,9 @@ public final class Reverts {
     public Batch<Reverted> revert(Revert revert, String author, Batch.Start start) {
         parts.writer().checkMayWait();
         checkReadable(revert.unchangedSince());
-        return batch(
-                RevertAttempt.Plan.of(revert),
-                author,
-                start,
-                NoteRow.Purpose.reverting(revert.revision()),
-                (_, rest) -> rest.ifPresent(next -> look(revert.from(next), _ -> {})),
-                Reversal::reverted);
+        NoteRow.Purpose purpose = NoteRow.Purpose.reverting(revert.revision());
+        Check check = (_, rest) -> rest.ifPresent(next -> look(revert.from(next), _ -> {}));
+        return batch(RevertAttempt.Plan.of(revert), author, start, purpose, check, Reversal::reverted);
     }
 
     /// Does what `StoreCore.deleteAll` says.
@@ -143,7 +139,7 @@ public final class Reverts {
     /// Works out what is to be done. Until the attempt is closed, no other may begin.
     public RevertAttempt attempt(RevertAttempt.Plan plan, String author) {
         try {
-            return RevertAttempt.of(parts, plan, author, ids.getAsLong(), memory);
+            return new RevertAttempt(parts, plan, author, ids.getAsLong(), memory);
         } catch (IOException e) {
             throw Failures.ofRead(e);
         }

@@ -11,7 +11,6 @@ import dev.longboat.engine.internal.lsm.Memtable;
 import dev.longboat.engine.internal.lsm.PlacedEntry;
 import dev.longboat.engine.internal.lsm.SecondSteps;
 import dev.longboat.engine.internal.lsm.TimeIndex;
-import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.Pointer;
 import dev.longboat.journal.Position;
 import dev.longboat.manifest.Applied;
@@ -114,8 +113,7 @@ final class EntryReplay {
             try {
                 addRows(entry, head, isNew);
             } catch (IllegalArgumentException e) {
-                losses.damage(
-                        JournalFiles.nameOf(entry.at().segment()), entry.at().offset(), String.valueOf(e.getMessage()));
+                losses.damage(entry.at().damaged(String.valueOf(e.getMessage())));
                 return false;
             }
             revision = EntryCodec.revisionAfter(entry.payload());

@@ -6,6 +6,7 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Randomness;
 import dev.longboat.engine.SalvageLoss;
+import dev.longboat.engine.StoreOptions;
 import dev.longboat.engine.internal.check.EndMarker;
 import dev.longboat.engine.internal.repair.MendedFiles;
 import dev.longboat.journal.JournalFiles;
@@ -51,12 +52,7 @@ public final class SalvageJob {
             | ManifestState.CLOCK_CORRECTIONS;
 
     /// How the new files are written.
-    public record Options(
-            JournalOptions journal,
-            TableOptions tables,
-            long tableBytesMax,
-            int inlineBytesMax,
-            Randomness randomness) {}
+    public record Options(StoreOptions store, JournalOptions journal, TableOptions tables, Randomness randomness) {}
 
     private final Disk source;
     private final Options options;
@@ -95,7 +91,8 @@ public final class SalvageJob {
                 RowSorter journalRows = new RowSorter(builder);
                 RowSorter ownRows = new RowSorter(builder)) {
             progress.begin("checking the journal");
-            EntryReplay replay = new EntryReplay(files, journalRows, losses, options.inlineBytesMax());
+            EntryReplay replay =
+                    new EntryReplay(files, journalRows, losses, options.store().inlineValueBytesMax());
             boolean endIsDamaged = new JournalScan(source, files, replay, losses).run();
             Applied replayed = replay.end();
             long revision =

@@ -62,18 +62,15 @@ final class StoreBuilder implements Closeable {
     ///
     /// @param bytesPerSegment what its value takes in the new journal
     void add(byte[] key, Change change, boolean shadows, Map<Integer, Long> bytesPerSegment) throws IOException {
-        boolean isFull = output != null && output.bytes() >= options.tableBytesMax() && !Arrays.equals(key, lastKey);
+        boolean isFull =
+                output != null && output.bytes() >= options.store().tableBytesMax() && !Arrays.equals(key, lastKey);
         if (isFull || key[0] < lastKey[0]) {
             finishTable();
         }
         if (output == null) {
             long id = nextTable();
-            output = new TableOutput(
-                    disk,
-                    _ -> List.of(),
-                    createTable(id),
-                    id,
-                    tables.isEmpty() ? id : tables.getFirst().run());
+            long run = tables.isEmpty() ? id : tables.getFirst().run();
+            output = new TableOutput(disk, _ -> List.of(), createTable(id), id, run);
         }
         output.add(key, change, shadows, Reach.UNLIMITED);
         output.refer(bytesPerSegment);

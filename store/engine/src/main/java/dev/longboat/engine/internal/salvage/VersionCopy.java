@@ -4,7 +4,6 @@ import dev.longboat.disk.DamagedFileException;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.engine.SalvageLoss;
 import dev.longboat.engine.internal.lsm.ValueReader;
-import dev.longboat.journal.JournalFiles;
 import dev.longboat.journal.JournalReader;
 import dev.longboat.journal.Pointer;
 import dev.longboat.rows.Change;
@@ -80,8 +79,7 @@ final class VersionCopy implements HistoryFilter.Sink {
         } catch (ExhaustedException | DamagedFileException e) {
             throw e;
         } catch (IOException e) {
-            throw new DamagedFileException(
-                    JournalFiles.nameOf(pointer.segment()), pointer.offset(), String.valueOf(e.getMessage()));
+            throw pointer.position().damaged(String.valueOf(e.getMessage()));
         }
     }
 

@@ -16,6 +16,7 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.Rank;
 import dev.longboat.api.internal.Update;
+import dev.longboat.disk.Clock;
 import dev.longboat.engine.Upload;
 import dev.longboat.engine.internal.base.Failures;
 import dev.longboat.engine.internal.lsm.ReadState;
@@ -26,6 +27,7 @@ import dev.longboat.engine.internal.read.ScanCursor;
 import dev.longboat.engine.internal.read.SiteKeyHistory;
 import dev.longboat.engine.internal.read.SiteKeys;
 import dev.longboat.engine.internal.shared.Held;
+import dev.longboat.rows.Change;
 import dev.longboat.rows.VersionReader;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -129,7 +131,8 @@ final class RemovalCleanup {
     /// @throws ResourceExhaustedException when there is no room for a reprise, or was none at the
     ///     last try
     boolean step() {
-        long now = site.store().core().ports().clock().monotonicNanos();
+        Clock clock = site.store().core().ports().clock();
+        long now = clock.monotonicNanos();
         if (resting.isEmpty() || now - restingNanos >= REST_NANOS) {
             resting.clear();
             restingNanos = now;
@@ -159,10 +162,7 @@ final class RemovalCleanup {
                 if (!chore.isLong()) {
                     throw e;
                 }
-                refusals.add(
-                        chore.note().version(),
-                        e,
-                        site.store().core().ports().clock().monotonicNanos());
+                refusals.add(chore.note().version(), e, clock.monotonicNanos());
             }
         }
         boolean hasMore = chores.size() == KEYS_MAX;
@@ -201,18 +201,12 @@ final class RemovalCleanup {
     private static Chore chore(KeyValue note, SiteKeyHistory history, ReadState read) throws IOException {
         var _ = read.set().find(note.key().stored(), read.revision()); // Damage may hide its end.
         Key key = SiteKeys.owning(note.key()).key();
-        return new Chore(
-                note,
-                history.floor(key),
-                RewrittenVersion.neededBy(key, history),
-                read.set()
-                        .find(key.stored(), read.revision())
-                        .map(last -> last.at().ordinal())
-                        .orElse(0L),
-                history.topRow(key, View.NEWEST)
-                        .filter(Held::isPut)
-                        .map(Held::revision)
-                        .orElse(0L));
+        Optional<Rank> floor = history.floor(key);
+        Optional<RewrittenVersion> reprise = RewrittenVersion.neededBy(key, history);
+        Optional<Change> last = read.set().find(key.stored(), read.revision());
+        long ordinal = last.map(it -> it.at().ordinal()).orElse(0L);
+        Optional<Held> live = history.topRow(key, View.NEWEST).filter(Held::isPut);
+        return new Chore(note, floor, reprise, ordinal, live.map(Held::revision).orElse(0L));
     }
 
     private void purgeBelow(SiteKeys keys, Rank floor) {

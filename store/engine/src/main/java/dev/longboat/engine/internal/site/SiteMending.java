@@ -116,12 +116,8 @@ record SiteMending(SiteStore site) {
                     && history.origins().learnt(row.at()).isEmpty()
                     && mayName(update, row)
                     && isAlike(update, value, row, history)) {
-                String name = new Provenance(
-                                rank.site(),
-                                rank.epoch(),
-                                site.name(),
-                                isChange(update) ? UpdateTags.author(update) : "(" + rank.site() + ")")
-                        .name();
+                String author = isChange(update) ? UpdateTags.author(update) : "(" + rank.site() + ")";
+                String name = new Provenance(rank.site(), rank.epoch(), site.name(), author).name();
                 return Optional.of(new Operation.Put(
                         SiteKeys.learntAuthor(row.at().author()), NewValue.of(name.getBytes(StandardCharsets.UTF_8))));
             }

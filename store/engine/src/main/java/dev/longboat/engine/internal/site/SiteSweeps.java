@@ -43,13 +43,9 @@ record SiteSweeps(Store store) {
 
     /// Does what [SiteStore#endLeasesOf] says.
     long endLeasesOf(String site, String author) {
-        return sweep(
-                SiteKeys.LEASES_ANY,
-                changing(
-                        top -> top.rank().site().equals(site)
-                                && top.update().lease().isPresent(),
-                        Operation.Delete::new),
-                author);
+        Predicate<Held> isLeased =
+                top -> top.rank().site().equals(site) && top.update().lease().isPresent();
+        return sweep(SiteKeys.LEASES_ANY, changing(isLeased, Operation.Delete::new), author);
     }
 
     /// Deals with the keys of a range that were deleted while they were not shared. Those that are
