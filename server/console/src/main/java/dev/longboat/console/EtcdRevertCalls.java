@@ -213,9 +213,9 @@ record EtcdRevertCalls(Optional<FollowedEtcd> etcd) {
         private void add(Key key, long revision) {
             bytes += key.size() + KEY_OVERHEAD_BYTES;
             if (bytes > PLAN_BYTES_MAX) {
-                throw new RefusedException(Failure.of(
+                throw new RefusedException(
                         ErrorReason.TRANSACTION_TOO_LARGE,
-                        "these are too many keys for the console; use lbclient with --in-etcd"));
+                        "these are too many keys for the console; use lbclient with --in-etcd");
             }
             candidates.add(new Candidate(WireKeys.wire(key), revision == 0 || exists(key, 0), revision));
         }

@@ -5,7 +5,6 @@ import dev.longboat.api.KeyCursor;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.KeyVersion;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.Pair;
 import dev.longboat.proto.v1.ErrorReason;
@@ -51,12 +50,12 @@ record ExportSize(long revision, long keys, long valueBytes, long leased, long l
 
     static void checkLength(KeyVersion version) {
         if (version.valueBytes() > Pair.VALUE_BYTES_MAX) {
-            throw new RefusedException(Failure.of(
+            throw new RefusedException(
                     ErrorReason.VALUE_TOO_LARGE,
                     "the value of " + version.key() + " is longer than " + Pair.VALUE_BYTES_MAX
                             + " bytes, which no export takes; lbclient export leaves it out",
                     "bytes_max",
-                    Pair.VALUE_BYTES_MAX));
+                    Pair.VALUE_BYTES_MAX);
         }
     }
 

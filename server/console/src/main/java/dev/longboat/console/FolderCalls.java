@@ -12,7 +12,6 @@ import dev.longboat.api.Tally;
 import dev.longboat.api.UnfinishedChangeException;
 import dev.longboat.api.internal.ChangeChain;
 import dev.longboat.api.internal.SweptBatch;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.engine.internal.shared.Caller;
 import dev.longboat.proto.v1.ErrorReason;
@@ -171,9 +170,8 @@ final class FolderCalls {
                         .rest()
                         .isPresent()) {
             throw new RefusedException(
-                    Failure.of(
-                            ErrorReason.CLUSTER_REFUSED,
-                            "a folder of this size can be one change only when all nodes run 2.0; until then, use lbclient del"));
+                    ErrorReason.CLUSTER_REFUSED,
+                    "a folder of this size can be one change only when all nodes run 2.0; until then, use lbclient del");
         }
         Caller caller = question.budget().caller();
         ChangeChain chain = new ChangeChain(question.note());

@@ -2,7 +2,6 @@ package dev.longboat.console;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.Nulls;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.HashMap;
@@ -142,12 +141,12 @@ final class Json {
 
     /// Returns the refusal of a change that would replace something.
     static RefusedException conflict(String message) {
-        return new RefusedException(Failure.of(ErrorReason.CONFLICT, message));
+        return new RefusedException(ErrorReason.CONFLICT, message);
     }
 
     /// Returns the refusal of a question that cannot be read.
     static RefusedException malformed(String message) {
-        return new RefusedException(Failure.of(ErrorReason.MESSAGE_MALFORMED, message));
+        return new RefusedException(ErrorReason.MESSAGE_MALFORMED, message);
     }
 
     /// Refuses a question as [#malformed] if something is wrong with it.

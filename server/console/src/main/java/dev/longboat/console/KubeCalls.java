@@ -8,7 +8,6 @@ import dev.longboat.api.Key;
 import dev.longboat.api.NewValue;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.kube.CopyState;
 import dev.longboat.kube.EtcdObjects;
@@ -130,7 +129,7 @@ record KubeCalls(CommitTimes times, Optional<FollowedEtcd> etcd) {
 
     static RefusedException tooLarge(Key key) {
         return new RefusedException(
-                Failure.of(ErrorReason.VALUE_TOO_LARGE, key + " is too large for the console; use lbclient kube"));
+                ErrorReason.VALUE_TOO_LARGE, key + " is too large for the console; use lbclient kube");
     }
 
     Object restorePlan(Question question) {

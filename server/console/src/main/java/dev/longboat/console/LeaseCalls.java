@@ -5,7 +5,6 @@ import dev.longboat.api.Commit;
 import dev.longboat.api.Operation;
 import dev.longboat.api.OperationResult;
 import dev.longboat.api.Transaction;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.Failures;
 import dev.longboat.calls.LeaseIds;
 import dev.longboat.calls.RefusedException;
@@ -33,7 +32,7 @@ final class LeaseCalls {
         Duration ttl = SharedLeases.await(
                         reader -> question.store().sharedLeases().renew(lease, reader))
                 .orElseThrow(() -> new RefusedException(
-                        Failure.of(ErrorReason.LEASE_NOT_FOUND, "there is no lease " + lease, "lease", lease)));
+                        ErrorReason.LEASE_NOT_FOUND, "there is no lease " + lease, "lease", lease));
         return new Granted(lease, ttl.toMillis());
     }
 

@@ -12,7 +12,6 @@ import dev.longboat.api.PointInTime;
 import dev.longboat.api.Transaction;
 import dev.longboat.api.internal.Utf8;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.formats.Format;
 import dev.longboat.proto.v1.ErrorReason;
@@ -257,13 +256,13 @@ record Question(Request request, Map<String, String> parameters) {
     long number(String name, long otherwise, long min, long max) {
         long number = text(name).map(text -> number(name, text)).orElse(otherwise);
         if (number < min || number > max) {
-            throw new RefusedException(Failure.of(
+            throw new RefusedException(
                     ErrorReason.NUMBER_OUT_OF_RANGE,
                     name + " is " + number + ", it must be from " + min + " to " + max,
                     "field",
                     name,
                     "value",
-                    number));
+                    number);
         }
         return number;
     }

@@ -3,7 +3,6 @@ package dev.longboat.console;
 import dev.longboat.api.Condition;
 import dev.longboat.api.Operation;
 import dev.longboat.api.Transaction;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.Limits;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
@@ -77,11 +76,11 @@ final class TransactionBody {
         boolean isList = parser.nextToken() == JsonToken.START_ARRAY;
         while (isList && parser.nextToken() == JsonToken.START_OBJECT) {
             if (++steps > Limits.TRANSACTION_STEPS_MAX) {
-                throw new RefusedException(Failure.of(
+                throw new RefusedException(
                         ErrorReason.TRANSACTION_TOO_LARGE,
                         "a transaction has at most " + Limits.TRANSACTION_STEPS_MAX + " conditions and operations",
                         "count_max",
-                        Limits.TRANSACTION_STEPS_MAX));
+                        Limits.TRANSACTION_STEPS_MAX);
             }
             items.add(new Question(question.request(), Json.fields(parser, false)));
         }
@@ -98,9 +97,9 @@ final class TransactionBody {
             try {
                 translated.add(translation.apply(item));
             } catch (RefusedException e) {
-                throw new RefusedException(Failure.of(
+                throw new RefusedException(
                         e.failure().reason(),
-                        name + "[" + translated.size() + "]: " + e.failure().message()));
+                        name + "[" + translated.size() + "]: " + e.failure().message());
             }
         }
         return translated;

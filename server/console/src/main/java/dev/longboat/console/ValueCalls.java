@@ -18,7 +18,6 @@ import dev.longboat.api.Transaction;
 import dev.longboat.api.View;
 import dev.longboat.api.internal.Lookup;
 import dev.longboat.calls.ConnectionBudget;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.LeaseIds;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
@@ -125,14 +124,14 @@ final class ValueCalls {
                 question.store().get(key, View.at(question.at())).orElseThrow(() -> new NotFoundException(ABSENT));
         long bytes = found.value().size();
         if (bytes > RAW_BYTES_MAX) {
-            throw new RefusedException(Failure.of(
+            throw new RefusedException(
                     ErrorReason.VALUE_TOO_LARGE,
                     "the value has " + bytes + " bytes, more than " + RAW_BYTES_MAX
                             + "; lbclient get reads it in pieces",
                     "bytes",
                     bytes,
                     "bytes_max",
-                    RAW_BYTES_MAX));
+                    RAW_BYTES_MAX);
         }
         ConnectionBudget budget = question.budget();
         if (bytes > roomForAnswer(budget)) {

@@ -1,7 +1,6 @@
 package dev.longboat.web;
 
 import dev.longboat.api.internal.Utf8;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import io.netty.handler.codec.http.QueryStringDecoder;
@@ -29,7 +28,7 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
     static Head of(HttpServerRequest request) {
         if (request.requestHeaders().size() > HEADERS_MAX) {
             throw new RefusedException(
-                    Failure.of(ErrorReason.MESSAGE_MALFORMED, "the request has more than " + HEADERS_MAX + " headers"));
+                    ErrorReason.MESSAGE_MALFORMED, "the request has more than " + HEADERS_MAX + " headers");
         }
         Map<String, String> headers = new HashMap<>();
         for (Map.Entry<String, String> header : request.requestHeaders()) {
@@ -45,8 +44,8 @@ record Head(String method, String path, Map<String, String> query, Map<String, S
                     query(address),
                     Map.copyOf(headers));
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Failure.of(
-                    ErrorReason.MESSAGE_MALFORMED, "the address of the request cannot be decoded: " + e.getMessage()));
+            throw new RefusedException(
+                    ErrorReason.MESSAGE_MALFORMED, "the address of the request cannot be decoded: " + e.getMessage());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.longboat.web;
 
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import io.netty.util.NetUtil;
@@ -97,6 +96,6 @@ record OriginCheck(Set<String> names, Set<String> publicNames, boolean isEncrypt
     }
 
     private static RefusedException refusal(String message) {
-        return new RefusedException(Failure.of(ErrorReason.PERMISSION_DENIED, message));
+        return new RefusedException(ErrorReason.PERMISSION_DENIED, message);
     }
 }

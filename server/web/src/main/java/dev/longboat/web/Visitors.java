@@ -6,7 +6,6 @@ import dev.longboat.access.Authorization;
 import dev.longboat.access.CertifiedUser;
 import dev.longboat.access.GuardedStore;
 import dev.longboat.access.UnauthenticatedException;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.proto.v1.ErrorReason;
 import java.util.Optional;
@@ -23,8 +22,7 @@ public record Visitors(
     /// Refuses a client that lacks a required certificate, whatever else it shows.
     void requireAdmitted(Optional<SSLSession> encryption) {
         if (!admitted.test(encryption)) {
-            throw new RefusedException(
-                    Failure.of(ErrorReason.UNAUTHENTICATED, "this server requires a client certificate"));
+            throw new RefusedException(ErrorReason.UNAUTHENTICATED, "this server requires a client certificate");
         }
     }
 

@@ -55,9 +55,8 @@ public final class WebServer implements AutoCloseable {
     }
 
     private synchronized CompletableFuture<Serving> serving() {
-        CompletableFuture<Serving> known = serving;
-        if (known != null) {
-            return known;
+        if (serving != null) {
+            return serving;
         }
         CompletableFuture<Serving> made = CompletableFuture.supplyAsync(making, loading);
         serving = made;

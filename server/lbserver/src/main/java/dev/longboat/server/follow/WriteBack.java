@@ -143,7 +143,7 @@ public final class WriteBack implements FollowedEtcd, AutoCloseable {
     }
 
     private static RefusedException refusal(String why) {
-        return new RefusedException(Failure.of(ErrorReason.CONFLICT, why));
+        return new RefusedException(ErrorReason.CONFLICT, why);
     }
 
     private synchronized EtcdConnection connection() throws IOException {

@@ -6,7 +6,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.longboat.access.Origin;
 import dev.longboat.access.Principal;
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.OneByOne;
 import dev.longboat.calls.ReaderPool;
 import dev.longboat.calls.RefusedException;
@@ -83,16 +82,14 @@ public final class WriteBackService implements BindableService {
             }
             return response.toByteString();
         } catch (InvalidProtocolBufferException e) {
-            throw new RefusedException(Failure.of(ErrorReason.MESSAGE_MALFORMED, "this is no TxnRequest of etcd"));
+            throw new RefusedException(ErrorReason.MESSAGE_MALFORMED, "this is no TxnRequest of etcd");
         } catch (EtcdException e) {
             String why = String.valueOf(e.getMessage());
-            throw e.isTooLarge()
-                    ? tooLarge(why)
-                    : new RefusedException(Failure.of(ErrorReason.NUMBER_OUT_OF_RANGE, why));
+            throw e.isTooLarge() ? tooLarge(why) : new RefusedException(ErrorReason.NUMBER_OUT_OF_RANGE, why);
         }
     }
 
     private static RefusedException tooLarge(String why) {
-        return new RefusedException(Failure.of(ErrorReason.TRANSACTION_TOO_LARGE, why));
+        return new RefusedException(ErrorReason.TRANSACTION_TOO_LARGE, why);
     }
 }

@@ -5,7 +5,6 @@ import dev.longboat.access.Right;
 import dev.longboat.api.KeyRange;
 import dev.longboat.api.StoreClosedException;
 import dev.longboat.api.StoreException;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.NoSite;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Sites;
@@ -291,7 +290,7 @@ public final class RunningSite implements Sites, AutoCloseable {
                 case CHANGE_NOT_SET -> throw new IllegalArgumentException("the request names no change: add or remove");
             };
         } catch (IllegalArgumentException e) {
-            throw new RefusedException(Failure.of(ErrorReason.SITE_REFUSED, String.valueOf(e.getMessage())));
+            throw new RefusedException(ErrorReason.SITE_REFUSED, String.valueOf(e.getMessage()));
         }
     }
 

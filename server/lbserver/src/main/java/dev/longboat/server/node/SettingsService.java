@@ -5,7 +5,6 @@ import dev.longboat.access.Right;
 import dev.longboat.api.Retention;
 import dev.longboat.api.RetentionRule;
 import dev.longboat.calls.CallResources;
-import dev.longboat.calls.Failure;
 import dev.longboat.calls.RefusedException;
 import dev.longboat.calls.Reply;
 import dev.longboat.engine.Store;
@@ -85,6 +84,6 @@ record SettingsService(CallResources resources, Store store, ServerConfig config
     }
 
     private static RefusedException refusal(String why) {
-        return new RefusedException(Failure.of(ErrorReason.MESSAGE_MALFORMED, why));
+        return new RefusedException(ErrorReason.MESSAGE_MALFORMED, why);
     }
 }
