@@ -175,9 +175,9 @@ final class LbClientTest {
     @Test
     void addressOfAService_isNoPort() {
         GlobalOptions options = new GlobalOptions();
-        options.env(Map.of("LB_PORT", "tcp://10.0.0.7:50051", "LB_HOST", "here"));
+        options.env(Map.of("LB_PORT", "tcp://10.0.0.7:50051", "LB_HOST", "here"), new GlobalOptions.Resolved());
         assertThat(options.target().servers()).hasToString("here:50051");
-        options.env(Map.of("LB_PORT", "50052"));
+        options.env(Map.of("LB_PORT", "50052"), new GlobalOptions.Resolved());
         assertThat(options.target().servers()).hasToString("localhost:50052");
     }
 

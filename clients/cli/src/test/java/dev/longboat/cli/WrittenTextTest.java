@@ -201,7 +201,7 @@ final class WrittenTextTest {
     @Test
     void tokenFromAWindowsFile_isTheSameToken() {
         GlobalOptions options = new GlobalOptions();
-        options.env(Map.of("LONGBOAT_TOKEN", "\ufefflb_secret\r"));
+        options.env(Map.of("LONGBOAT_TOKEN", "\ufefflb_secret\r"), new GlobalOptions.Resolved());
 
         assertThat(options.target().token()).isEqualTo("lb_secret");
     }

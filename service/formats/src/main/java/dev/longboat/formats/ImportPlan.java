@@ -57,14 +57,9 @@ public final class ImportPlan<S> {
     private long writtenBytes;
     private long leased;
 
-    /// Adds a pair of the file. It counts as new until [#compare] has seen its key.
-    public void add(byte[] key, byte[] value) {
-        put(new Step<>(key, Optional.of(value), Optional.empty(), Effect.CREATED));
-    }
-
-    /// Adds a pair of the file with its expiry.
+    /// Adds a pair of the file with its expiry. It counts as new until [#compare] has seen its key.
     public void add(Pair pair) {
-        add(pair.key(), pair.value());
+        put(new Step<>(pair.key(), Optional.of(pair.value()), Optional.empty(), Effect.CREATED));
         if (pair.expiresMillis() != Pair.PERMANENT) {
             expiries.put(ByteBuffer.wrap(pair.key()), pair.expiresMillis());
         }

@@ -66,11 +66,6 @@ public abstract sealed class PairWriter permits JsonExport, CsvExport, Configura
     /// @throws FormatException if the format cannot hold it
     public abstract void write(byte[] key, byte[] value, long expiresMillis) throws IOException;
 
-    /// Writes a pair that does not expire.
-    public final void write(byte[] key, byte[] value) throws IOException {
-        write(key, value, Pair.PERMANENT);
-    }
-
     static void requirePermanent(byte[] key, long expiresMillis) throws FormatException {
         if (expiresMillis != Pair.PERMANENT) {
             throw new FormatException(0, Problem.EXPIRY_LOST, FormatException.shown(key));

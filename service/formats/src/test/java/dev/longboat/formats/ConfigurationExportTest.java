@@ -108,7 +108,7 @@ final class ConfigurationExportTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PairWriter writer = PairWriter.of(format, out, false, false);
         for (Map.Entry<String, String> pair : pairs.entrySet()) {
-            writer.write(pair.getKey().getBytes(UTF_8), pair.getValue().getBytes(UTF_8));
+            writer.write(pair.getKey().getBytes(UTF_8), pair.getValue().getBytes(UTF_8), Pair.PERMANENT);
         }
         writer.finish();
         return out.toString(UTF_8);
@@ -125,7 +125,7 @@ final class ConfigurationExportTest {
         PairWriter writer = PairWriter.of(format, out, false, true);
         for (int i = 0; i < all.size(); i++) {
             writer.write(
-                    ("list/" + i).getBytes(UTF_8), String.valueOf(all.get(i)).getBytes(UTF_8));
+                    ("list/" + i).getBytes(UTF_8), String.valueOf(all.get(i)).getBytes(UTF_8), Pair.PERMANENT);
         }
         writer.finish();
 
@@ -222,7 +222,7 @@ final class ConfigurationExportTest {
         refuses(Format.JSON_TREE, both.reversed(), Problem.VALUE_AND_FOLDER);
         refuses(Format.YAML, Map.of("a/".repeat(100), ""), Problem.NAME_TOO_DEEP);
         assertThatThrownBy(() -> PairWriter.of(Format.PROPERTIES, OutputStream.nullOutputStream(), false, false)
-                        .write(new byte[] {'a'}, new byte[] {-1}))
+                        .write(new byte[] {'a'}, new byte[] {-1}, Pair.PERMANENT))
                 .hasMessageContaining("cannot hold");
     }
 

@@ -17,7 +17,8 @@ final class ImportPlanTest {
 
     @Test
     void steps_beginWithWhatIsLost() {
-        Stream.of("same", "new", "other", "leased").forEach(key -> plan.add(key.getBytes(UTF_8), new byte[] {1}));
+        Stream.of("same", "new", "other", "leased")
+                .forEach(key -> plan.add(new Pair(key.getBytes(UTF_8), new byte[] {1}, 0)));
         stored("same", new byte[] {1}, false);
         stored("other", new byte[] {2}, false);
         stored("leased", new byte[] {1}, true);
@@ -32,7 +33,7 @@ final class ImportPlanTest {
     @Test
     void limit_countsPutsAndDeletesTogether_andNoEqualKey() {
         byte[] value = new byte[ImportPlan.BYTES_MAX - 1];
-        plan.add(new byte[] {'a'}, value);
+        plan.add(new Pair(new byte[] {'a'}, value, 0));
         assertThat(plan.fitsOneRevision()).isTrue();
         stored("b", value, false);
         assertThat(plan.fitsOneRevision()).isFalse();

@@ -29,7 +29,7 @@ final class PairWriterTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PairWriter writer = PairWriter.of(format, out, false, false);
         for (int i = 0; i < keysAndValues.size(); i += 2) {
-            writer.write(keysAndValues.get(i), keysAndValues.get(i + 1));
+            writer.write(keysAndValues.get(i), keysAndValues.get(i + 1), Pair.PERMANENT);
         }
         writer.finish();
         return out.toByteArray();
@@ -76,7 +76,7 @@ final class PairWriterTest {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         PairWriter writer = PairWriter.of(Format.CSV, out, true, false);
         for (String value : List.of("x;=1+1", "x\t=1", "true", "1.10", "007", "1e3", "3/4", "8080", "1.5", "v1")) {
-            writer.write(new byte[] {'k'}, value.getBytes(UTF_8));
+            writer.write(new byte[] {'k'}, value.getBytes(UTF_8), Pair.PERMANENT);
         }
         writer.finish();
         assertThat(out.toString(UTF_8).lines().skip(1).map(line -> line.split(",", -1)[1]))

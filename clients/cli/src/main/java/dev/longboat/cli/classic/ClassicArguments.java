@@ -40,7 +40,8 @@ record ClassicArguments(List<String> words, Map<String, List<String>> options, M
                 }
             } else if (argument.length() > 1 && argument.startsWith("-") && !argument.matches("-\\d+")) {
                 throw new UsageException("opção desconhecida: " + argument);
-            } else if (words.isEmpty() && verbs.contains(argument) && isPort(options, values)) {
+            } else if (words.isEmpty() && verbs.contains(argument) && (!values.isEmpty() || options.isEmpty())) {
+                // A verb may not follow an option that still has no value.
                 words.add(argument);
                 values = words;
             } else {
@@ -48,12 +49,6 @@ record ClassicArguments(List<String> words, Map<String, List<String>> options, M
             }
         }
         return new ClassicArguments(words, options, typed);
-    }
-
-    /// Returns whether a verb may follow here. It may not if the option before it still has no
-    /// value.
-    private static boolean isPort(Map<String, List<String>> options, List<String> values) {
-        return !values.isEmpty() || options.isEmpty();
     }
 
     /// Returns the values of an option, or an empty list if it was not given.

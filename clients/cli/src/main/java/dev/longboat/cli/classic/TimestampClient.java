@@ -13,7 +13,12 @@ import dev.longboat.proto.project.KeyValueRequest;
 import dev.longboat.proto.project.KeyValueStoreGrpc;
 import dev.longboat.proto.project.KeyValueVersionReply;
 import dev.longboat.proto.project.PutReply;
-import io.grpc.ManagedChannel;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -71,6 +76,15 @@ record TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
         }
     }
 
+    /// Calls the service by its name without its package, as the second client does. Immutable.
+    private static final class Alias implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
+            String name = dev.longboat.proto.alias.KeyValueStoreGrpc.SERVICE_NAME + "/" + method.getBareMethodName();
+            return next.newCall(method.toBuilder().setFullMethodName(name).build(), options);
+        }
+    }
+
     ExitCode run(List<String> arguments) throws IOException {
         boolean second = arguments.stream().anyMatch(argument -> argument.matches("--(op|key|val|ver|port)(=.*)?"));
         ClassicArguments line = ClassicArguments.of(arguments, second ? SECOND : FIRST, VERBS);
@@ -86,7 +100,9 @@ record TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
             return ExitCode.USAGE;
         }
         return ClassicClient.connected(
-                here, "localhost:" + port, channel -> second ? alias(channel, request) : call(channel, request));
+                here,
+                "localhost:" + port,
+                channel -> call(second ? ClientInterceptors.intercept(channel, new Alias()) : channel, request));
     }
 
     private static void check(Request request, List<String> faults) {
@@ -115,27 +131,9 @@ record TimestampClient(ProcessEnvironment here, StandardOutput stdout) {
         }
     }
 
-    private ExitCode call(ManagedChannel channel, Request request) throws IOException {
+    private ExitCode call(Channel channel, Request request) throws IOException {
         KeyValueStoreGrpc.KeyValueStoreBlockingStub stub = KeyValueStoreGrpc.newBlockingStub(channel);
         KeyValueStoreGrpc.KeyValueStoreStub streams = KeyValueStoreGrpc.newStub(channel);
-        return switch (request.verb()) {
-            case "get" -> show(stub.get(request.key(0)));
-            case "del" -> show(stub.del(request.key(0)));
-            case "trim" -> show(stub.trim(request.key(0)));
-            case "put" -> show(stub.put(request.pair(0)));
-            case "getrange" -> showAll(stub.getRange(request.range()));
-            case "delrange" -> showAll(stub.delRange(request.range()));
-            case "getall" -> showAll(ReplyCollector.all(streams::getAll, request.allKeys()));
-            case "delall" -> showAll(ReplyCollector.all(streams::delAll, request.allKeys()));
-            default -> showAll(ReplyCollector.all(streams::putAll, request.allPairs()));
-        };
-    }
-
-    /// Makes the same calls under the service's name without its package, as the second client
-    /// does.
-    private ExitCode alias(ManagedChannel channel, Request request) throws IOException {
-        var stub = dev.longboat.proto.alias.KeyValueStoreGrpc.newBlockingStub(channel);
-        var streams = dev.longboat.proto.alias.KeyValueStoreGrpc.newStub(channel);
         return switch (request.verb()) {
             case "get" -> show(stub.get(request.key(0)));
             case "del" -> show(stub.del(request.key(0)));

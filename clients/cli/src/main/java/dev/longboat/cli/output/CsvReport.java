@@ -129,7 +129,6 @@ public final class CsvReport implements Report {
         };
         CsvWriter table = growing(joined(VERSION, keysOnly ? List.of() : VALUE, details));
         return new Rows() {
-
             @Override
             public void row(KeyValue pair, Note note) throws IOException {
                 write(cells(pair, keysOnly), pair.version().author(), note);

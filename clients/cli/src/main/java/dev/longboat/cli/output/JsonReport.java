@@ -227,7 +227,6 @@ public final class JsonReport implements Report {
     @Override
     public Rows rows(boolean keysOnly, Detail detail) {
         return new Rows() {
-
             @Override
             public void row(KeyValue pair, Note note) throws IOException {
                 element(json -> {

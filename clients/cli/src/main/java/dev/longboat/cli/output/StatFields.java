@@ -13,7 +13,6 @@ import java.util.Locale;
 
 /// Returns the fields of a server's statistics, in the order in which they are shown. Immutable.
 public final class StatFields {
-
     private StatFields() {}
 
     static Facts of(ServerStat stat, List<PrefixHorizon> rules, List<WaitingRule> waits, ZoneId zone) {

@@ -2,6 +2,7 @@ package dev.longboat.cli.process;
 
 import dev.longboat.cli.language.Phrase;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -22,9 +23,13 @@ public final class UsageException extends RuntimeException {
     }
 
     /// Refuses the command line if something is wrong with it.
+    ///
+    /// @param arguments may be null only if nothing is wrong
     public static void refuseIf(boolean isWrong, String english, @Nullable Object... arguments) {
         if (isWrong) {
-            throw new UsageException(english, arguments);
+            Object[] given = new Object[arguments.length];
+            Arrays.setAll(given, i -> Objects.requireNonNull(arguments[i]));
+            throw new UsageException(english, given);
         }
     }
 

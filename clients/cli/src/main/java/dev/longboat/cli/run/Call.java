@@ -8,8 +8,10 @@ import dev.longboat.api.Value;
 import dev.longboat.cli.contexts.Target;
 import dev.longboat.cli.language.Phrase;
 import dev.longboat.cli.language.Words;
+import dev.longboat.cli.output.Facts;
 import dev.longboat.cli.output.OutputFormat;
 import dev.longboat.cli.output.ProgressLine;
+import dev.longboat.cli.output.Records;
 import dev.longboat.cli.output.Report;
 import dev.longboat.cli.output.ShownText;
 import dev.longboat.cli.output.StandardOutput;
@@ -147,6 +149,17 @@ public record Call(
 
     public void say(Phrase phrase) {
         here.say(phrase);
+    }
+
+    /// Writes the result of a verb that has succeeded, and returns the exit code for that.
+    public ExitCode succeed(Facts facts) throws IOException {
+        report.facts(facts);
+        return ExitCode.OK;
+    }
+
+    public ExitCode succeed(Records table) throws IOException {
+        report.records(table);
+        return ExitCode.OK;
     }
 
     /// Says why a verb ends, and returns its exit code.

@@ -151,11 +151,7 @@ public final class GlobalOptions {
         private @Nullable ClientOptions client;
     }
 
-    public void env(Map<String, String> env) {
-        env(env, new Resolved());
-    }
-
-    /// Like [#env(Map)], and shares what it works out with options that have the same variables.
+    /// Sets the variables, and shares what it works out with options that have the same ones.
     public void env(Map<String, String> env, Resolved shared) {
         this.env = env;
         this.resolved = shared;
@@ -168,39 +164,29 @@ public final class GlobalOptions {
 
     /// Sets an option without the parser. Returns false if only the parser can judge it.
     public boolean take(String name, String value) {
-        Object before;
         try {
             switch (name) {
-                case "--port" -> {
-                    before = port;
-                    port = Integer.valueOf(value);
+                case "--port" -> port = once(port, Integer.valueOf(value));
+                case "--host" -> host = once(host, value);
+                case "--endpoint" -> endpoint = once(endpoint, value);
+                case "--url" -> url = once(url, value);
+                case "--context" -> context = once(context, value);
+                case "-o", "--output" -> output = once(output, OutputFormat.valueOf(value));
+                default -> {
+                    return false;
                 }
-                case "--host" -> {
-                    before = host;
-                    host = value;
-                }
-                case "--endpoint" -> {
-                    before = endpoint;
-                    endpoint = value;
-                }
-                case "--url" -> {
-                    before = url;
-                    url = value;
-                }
-                case "--context" -> {
-                    before = context;
-                    context = value;
-                }
-                case "-o", "--output" -> {
-                    before = output;
-                    output = OutputFormat.valueOf(value);
-                }
-                default -> before = name;
             }
+            return true;
         } catch (IllegalArgumentException _) {
             return false;
         }
-        return before == null;
+    }
+
+    private static <T> T once(@Nullable T before, T value) {
+        if (before != null) {
+            throw new IllegalArgumentException("the option is given twice");
+        }
+        return value;
     }
 
     /// Returns whether `--all` was given: for the complete help, or for every key.

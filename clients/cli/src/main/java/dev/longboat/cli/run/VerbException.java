@@ -1,9 +1,9 @@
 package dev.longboat.cli.run;
 
 import dev.longboat.cli.language.Phrase;
-/// A verb cannot begin, or cannot go on. The phrase says why, and what to do. Immutable.
 import dev.longboat.cli.process.ExitCode;
 
+/// A verb cannot begin, or cannot go on. The phrase says why, and what to do. Immutable.
 public class VerbException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -48,7 +48,7 @@ final class ContextsTest {
 
     private Target target(Map<String, String> more) {
         GlobalOptions options = new GlobalOptions();
-        options.env(more);
+        options.env(more, new GlobalOptions.Resolved());
         return options.target();
     }
 

@@ -211,7 +211,7 @@ final class ShellTest {
                 new ByteArrayOutputStream(),
                 StandardCharsets.UTF_8);
         GlobalOptions options = new GlobalOptions();
-        options.env(here.env());
+        options.env(here.env(), new GlobalOptions.Resolved());
         try (Connections connections = new Connections();
                 ShellKeys completed = new ShellKeys(options.target());
                 ShellLines lines = new TerminalLines(

@@ -49,7 +49,6 @@ public final class AuditVerb implements Verb {
             }
             before = events.getLast().id();
         }
-        call.report().records(rows);
-        return ExitCode.OK;
+        return call.succeed(rows);
     }
 }

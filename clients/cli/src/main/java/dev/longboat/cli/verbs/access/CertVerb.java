@@ -98,13 +98,11 @@ public final class CertVerb implements LocalVerb {
         Files.createDirectories(out.toAbsolutePath());
         made.write(certificate, key);
         Instant expires = made.certificate().getNotAfter().toInstant();
-        call.report()
-                .facts(new Facts()
-                        .text("certificate", certificate.toString())
-                        .text("key", key.toString())
-                        .text("fingerprint", Certificates.fingerprint(made.certificate()))
-                        .instant("expires", expires, call.here().zone()));
-        return ExitCode.OK;
+        return call.succeed(new Facts()
+                .text("certificate", certificate.toString())
+                .text("key", key.toString())
+                .text("fingerprint", Certificates.fingerprint(made.certificate()))
+                .instant("expires", expires, call.here().zone()));
     }
 
     private Path free(String name) {

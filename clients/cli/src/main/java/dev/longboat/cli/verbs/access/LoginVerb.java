@@ -136,8 +136,7 @@ public final class LoginVerb implements Verb {
                 .text("server", servers.toString())
                 .text("user", name);
         Instant expires = Instant.ofEpochMilli(login.expiresMillis());
-        call.report().facts(facts.instant("expires", expires, call.here().zone()));
-        return ExitCode.OK;
+        return call.succeed(facts.instant("expires", expires, call.here().zone()));
     }
 
     /// Replaces the login in use, if there is one, after its user's new password has ended it.

@@ -35,8 +35,7 @@ public final class LogoutVerb implements Verb {
         Contexts contexts = Contexts.of(call.here().env());
         contexts.put(context.loggedOut());
         contexts.save();
-        call.report().facts(new Facts().text("context", context.name()).text("user", context.user()));
-        return ExitCode.OK;
+        return call.succeed(new Facts().text("context", context.name()).text("user", context.user()));
     }
 
     /// Revokes the token of a context.

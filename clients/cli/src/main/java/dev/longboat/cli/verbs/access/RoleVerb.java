@@ -211,7 +211,6 @@ public final class RoleVerb implements Verb {
             }
             written.forEach(keys -> rows.row(role.name(), WRITE_ONLY, GrantedKeys.shown(keys)));
         }
-        call.report().records(rows);
-        return ExitCode.OK;
+        return call.succeed(rows);
     }
 }

@@ -118,7 +118,6 @@ public final class TokenVerb implements Verb {
                     Instant.ofEpochMilli(token.createdMillis()),
                     token.expiresMillis() == 0 ? "" : Instant.ofEpochMilli(token.expiresMillis()));
         }
-        call.report().records(rows);
-        return ExitCode.OK;
+        return call.succeed(rows);
     }
 }

@@ -228,7 +228,6 @@ public final class UserVerb implements Verb {
         for (User user : shown) {
             users.row(user.name(), String.join(",", user.roles()), user.hasPassword());
         }
-        call.report().records(users);
-        return ExitCode.OK;
+        return call.succeed(users);
     }
 }

@@ -28,11 +28,8 @@ public final class BackupKeyVerb implements LocalVerb {
     @Override
     public ExitCode run(Call call) throws IOException {
         BackupKey key = rotate ? BackupKey.read(file).rotate() : BackupKey.create(file);
-        call.report()
-                .facts(new Facts()
-                        .text("file", key.toString())
-                        .number("id", key.id())
-                        .number("keys", key.count()));
+        Facts facts = new Facts().text("file", key.toString()).number("id", key.id());
+        call.report().facts(facts.number("keys", key.count()));
         call.say("keep a copy of this file away from the servers and the backups: nothing restores without it");
         if (rotate) {
             call.say("renew every copy: an earlier one restores no new backup");

@@ -57,8 +57,7 @@ public final class ClockVerb implements Verb {
             return ExitCode.REFUSED;
         }
         Duration setBack = call.client().clock().correct().ahead();
-        call.report().facts(facts.milliseconds("set_back_ms", setBack));
-        return ExitCode.OK;
+        return call.succeed(facts.milliseconds("set_back_ms", setBack));
     }
 
     /// Warns if commits are stamped ahead of the clock, and returns whether they are.

@@ -13,7 +13,6 @@ import java.util.Locale;
 /// Implements `lbclient cluster compare`: it waits for a comparison of the replicas, and shows it.
 /// Immutable.
 record ComparisonPage(ReplicaComparison comparison) {
-
     /// Begins a comparison, and reports its progress until it is done.
     static ComparisonPage await(Call call) {
         return new ComparisonPage(Polling.await(call.client().cluster()::compare, ReplicaComparison::done, state -> {

@@ -42,9 +42,8 @@ public final class HealthVerb implements Verb {
             call.stdout().line(call.words().told(Phrase.of("All is well.")));
         }
         for (HealthCondition it : conditions) {
-            call.stdout()
-                    .line(ShownText.of(
-                            severity(it) + ": " + it.name() + (it.node().isEmpty() ? "" : " (" + it.node() + ")")));
+            String node = it.node().isEmpty() ? "" : " (" + it.node() + ")";
+            call.stdout().line(ShownText.of(severity(it) + ": " + it.name() + node));
             call.stdout().line("  " + ShownText.of(it.message()));
             call.stdout().line("  " + ShownText.of(it.nextStep()));
         }

@@ -31,8 +31,7 @@ public final class PingVerb implements Verb {
         }
         long begun = System.nanoTime();
         question.run();
-        call.report().facts(facts.number("answer_microseconds", (System.nanoTime() - begun) / 1000));
-        return ExitCode.OK;
+        return call.succeed(facts.number("answer_microseconds", (System.nanoTime() - begun) / 1000));
     }
 
     /// In a cluster this depends on the leader and the voters, and not on the node that is asked.

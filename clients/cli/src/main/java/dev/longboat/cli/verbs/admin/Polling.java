@@ -4,9 +4,9 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-/// Waits for work that the nodes do in the background. Immutable; holds nothing.
 import java.util.function.Predicate;
 
+/// Waits for work that the nodes do in the background. Immutable; holds nothing.
 final class Polling {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final int POLLS_PER_REPORT = 25;

@@ -56,8 +56,7 @@ record SitePage(SiteStatus status) {
             Phrase granted = Phrase.exactly(grants.getOrDefault(site.name(), ""));
             rows.rowOfFirst(site.name(), state(site), share(site.share()), granted);
         }
-        call.report().records(rows);
-        return ExitCode.OK;
+        return call.succeed(rows);
     }
 
     private static String grants(Call call, SiteLink link) {

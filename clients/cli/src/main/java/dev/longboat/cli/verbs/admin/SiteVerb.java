@@ -174,7 +174,6 @@ public final class SiteVerb implements Verb {
     }
 
     private static ExitCode broughtBack(Call call, BroughtBack made) throws IOException {
-        call.report().facts(new Facts().change(made.revision()).number("ordinal", made.ordinal()));
-        return ExitCode.OK;
+        return call.succeed(new Facts().change(made.revision()).number("ordinal", made.ordinal()));
     }
 }

@@ -4,7 +4,9 @@ import dev.longboat.cli.process.ExitCode;
 import dev.longboat.cli.run.Call;
 import dev.longboat.cli.run.Verb;
 import dev.longboat.client.LongboatException;
+import dev.longboat.client.SurveyCalls;
 import java.io.IOException;
+import java.time.ZoneId;
 import picocli.CommandLine.Command;
 
 /// Implements `lbclient stat`. Confined to the main thread.
@@ -16,12 +18,9 @@ import picocli.CommandLine.Command;
 public final class StatVerb implements Verb {
     @Override
     public ExitCode run(Call call) throws IOException {
-        call.report()
-                .stat(
-                        call.client().stat(),
-                        call.client().survey().prefixHorizons(),
-                        call.client().survey().waitingRules(),
-                        call.here().zone());
+        SurveyCalls survey = call.client().survey();
+        ZoneId zone = call.here().zone();
+        call.report().stat(call.client().stat(), survey.prefixHorizons(), survey.waitingRules(), zone);
         try {
             var _ = ClockVerb.warnIfAhead(call, call.client().clock().read());
         } catch (LongboatException _) {

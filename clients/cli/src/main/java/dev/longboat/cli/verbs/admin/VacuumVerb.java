@@ -21,7 +21,6 @@ import picocli.CommandLine.Command;
         },
         footer = {"", "Examples:", "  lbclient trim --all && lbclient vacuum"})
 public final class VacuumVerb implements Verb {
-
     @Override
     public ExitCode run(Call call) throws IOException {
         // Only the last response counts, because a node that is done may yet fetch a snapshot from

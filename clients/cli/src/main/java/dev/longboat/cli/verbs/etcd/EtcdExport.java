@@ -87,16 +87,14 @@ final class EtcdExport {
         if (changed) {
             call.say("the server was written to during the export. Stop its writers, empty etcd, and export again");
         }
-        call.report()
-                .facts(new Facts()
-                        .number("source_revision", revision)
-                        .number("keys_present", comparison.entries().size())
-                        .number("keys_copied", keysCopied)
-                        .bytes("bytes", bytesCopied)
-                        .number("leases", leases.count())
-                        .number("revision", sides.etcdRevision())
-                        .flag("revision_raised", isRaised)
-                        .flag("source_changed", changed));
+        Facts facts = new Facts()
+                .number("source_revision", revision)
+                .number("keys_present", comparison.entries().size())
+                .number("keys_copied", keysCopied)
+                .bytes("bytes", bytesCopied)
+                .number("leases", leases.count())
+                .number("revision", sides.etcdRevision());
+        call.report().facts(facts.flag("revision_raised", isRaised).flag("source_changed", changed));
         return isRaised && !changed ? ExitCode.OK : ExitCode.DEGRADED;
     }
 

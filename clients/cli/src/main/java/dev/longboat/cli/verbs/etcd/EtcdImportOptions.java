@@ -72,8 +72,7 @@ public final class EtcdImportOptions {
             throws IOException {
         try {
             Sides sides = ServerStore.sides(call, new SnapshotKeys(snapshot), prefix);
-            call.report().facts(new EtcdImport(call, sides).run(replace, dryRun));
-            return ExitCode.OK;
+            return call.succeed(new EtcdImport(call, sides).run(replace, dryRun));
         } catch (EtcdException | CopyException e) {
             return CopyException.of(e).report(call);
         }

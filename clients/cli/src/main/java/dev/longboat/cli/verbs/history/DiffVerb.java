@@ -162,8 +162,7 @@ public final class DiffVerb implements Verb {
             now.map(pair -> pair.version().author())
                     .filter(author -> !author.isEmpty())
                     .ifPresent(author -> facts.text("author", author));
-            call.report().facts(facts.text("diff", String.join("\n", differences)));
-            return ExitCode.OK;
+            return call.succeed(facts.text("diff", String.join("\n", differences)));
         }
         for (String line : differences) {
             call.stdout().line(ShownText.block(Value.of(line)));

@@ -250,12 +250,7 @@ record EtcdDialog(Call call, int limit, boolean dryRun, boolean isConfirmed) {
     }
 
     private Facts facts(Reverted counts) {
-        Facts facts = new Facts()
-                .text("target", "etcd")
-                .number("keys_created", counts.created())
-                .number("keys_changed", counts.changed())
-                .number("keys_deleted", counts.deleted());
-        return new Receipt(call, counts.leftAlone()).count(facts);
+        return RevertVerb.count(call, new Facts().text("target", "etcd"), counts);
     }
 
     private Records left(Reverted counts) {

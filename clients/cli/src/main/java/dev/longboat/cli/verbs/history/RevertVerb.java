@@ -230,13 +230,16 @@ public final class RevertVerb implements Verb {
     }
 
     static Facts facts(Call call, Revert revert, Reverted reverted) {
-        Facts facts = new Facts()
-                .change(reverted.revision())
-                .number("to_revision", revert.revision())
-                .number("keys_created", reverted.created())
+        Facts facts = new Facts().change(reverted.revision()).number("to_revision", revert.revision());
+        return call.change().describe(call, count(call, facts, reverted));
+    }
+
+    /// Adds how many keys are created, changed, deleted and left alone.
+    static Facts count(Call call, Facts facts, Reverted reverted) {
+        facts.number("keys_created", reverted.created())
                 .number("keys_changed", reverted.changed())
                 .number("keys_deleted", reverted.deleted());
-        return call.change().describe(call, new Receipt(call, reverted.leftAlone()).count(facts));
+        return new Receipt(call, reverted.leftAlone()).count(facts);
     }
 
     /// Writes what was done, or would be, and returns the exit code for it.

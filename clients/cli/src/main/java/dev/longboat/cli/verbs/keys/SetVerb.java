@@ -146,9 +146,8 @@ public final class SetVerb implements Verb {
             return value.equals("-") ? send(call, to, call.here().in(), -1) : set(call, to, call.value(value));
         }
         if (file == null || value != null) {
-            throw file == null
-                    ? new UsageException("give either a VALUE or --file")
-                    : new UsageException("give either a VALUE or --file, not both");
+            throw new UsageException(
+                    file == null ? "give either a VALUE or --file" : "give either a VALUE or --file, not both");
         }
         if (Files.isDirectory(file)) {
             throw new FileSystemException(file.toString(), null, "Is a directory"); // Java omits the file's name.

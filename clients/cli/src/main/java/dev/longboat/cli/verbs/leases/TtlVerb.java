@@ -123,8 +123,7 @@ public final class TtlVerb implements Verb {
                     .ifPresent(site ->
                             facts.milliseconds("ttl_ms", sharing.leaseTtl()).text("site", site));
         }
-        call.report().facts(facts);
-        return ExitCode.OK;
+        return call.succeed(facts);
     }
 
     private static ExitCode change(Call call, KeyVersion now, Lifetime lifetime) throws IOException {

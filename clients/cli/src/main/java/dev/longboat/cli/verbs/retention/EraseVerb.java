@@ -71,8 +71,7 @@ public final class EraseVerb implements Verb {
         if (!call.client().eraseMessage(change)) {
             return call.fail(ExitCode.NOT_FOUND, "not found: change %d has no message", change);
         }
-        call.report().facts(new Facts().number("erased_message_of", change));
-        return ExitCode.OK;
+        return call.succeed(new Facts().number("erased_message_of", change));
     }
 
     private ExitCode eraseVersion(Call call, Key asked, long revision) throws IOException {
@@ -96,8 +95,7 @@ public final class EraseVerb implements Verb {
         }
         Facts facts = new Facts().number(dryRun ? "would_erase_revision" : "erased_revision", revision);
         copies.report(facts);
-        call.report().facts(facts);
-        return ExitCode.OK;
+        return call.succeed(facts);
     }
 
     /// Whether the version is the key's last change below a bound. A read at its revision would not

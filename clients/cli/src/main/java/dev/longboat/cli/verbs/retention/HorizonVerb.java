@@ -44,7 +44,6 @@ public final class HorizonVerb implements Verb {
         }
         Facts facts =
                 new Facts().number(dryRun && revision != 0 ? "oldest_revision_would_be" : "oldest_revision", oldest);
-        call.report().facts(facts.number("revision", stat.revision()));
-        return ExitCode.OK;
+        return call.succeed(facts.number("revision", stat.revision()));
     }
 }

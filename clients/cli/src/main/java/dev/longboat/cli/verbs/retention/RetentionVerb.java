@@ -67,7 +67,6 @@ public final class RetentionVerb implements Verb {
         for (String name : List.of("retention", "retention-for", "etcd-history", "deleted-keys")) {
             facts.text(name.replace('-', '_'), kept.getOrDefault(name, ""));
         }
-        call.report().facts(facts);
-        return ExitCode.OK;
+        return call.succeed(facts);
     }
 }
