@@ -6,20 +6,14 @@ import java.util.concurrent.CompletableFuture;
 
 /// Something that waits for the thread of a node. Immutable but for its future.
 sealed interface Call {
-    /// Tells the caller that nothing was done.
-    void refuse();
+    /// Tells the caller, if there is one, that nothing was done.
+    default void refuse() {}
 
     /// A message of another node, which has taken this many bytes.
-    record Receive(Envelope envelope, int bytes) implements Call {
-        @Override
-        public void refuse() {}
-    }
+    record Receive(Envelope envelope, int bytes) implements Call {}
 
     /// What [Node#noteGone] was told.
-    record Gone(NodeId node, Set<NodeId> inTouch) implements Call {
-        @Override
-        public void refuse() {}
-    }
+    record Gone(NodeId node, Set<NodeId> inTouch) implements Call {}
 
     /// A read that waits at its barrier.
     record Read(CompletableFuture<Long> passed) implements Call {

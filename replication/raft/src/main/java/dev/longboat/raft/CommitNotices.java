@@ -25,14 +25,12 @@ final class CommitNotices {
         this.sender = sender;
     }
 
-    /// Notes that this node has proposed an entry.
     void proposed() {
         long now = sender.millis();
         lingerUntil = now - proposedMillis <= LINGER_MILLIS ? now + LINGER_MILLIS : NEVER;
         proposedMillis = now;
     }
 
-    /// Notes that a node has forwarded requests.
     void forwarded(NodeId from) {
         forwardedMillis.put(from, sender.millis());
     }

@@ -38,15 +38,9 @@ record DamageSummary(
                     : DamageReport.State.REPAIRING_VALUES;
         }
         RepairHistory.Counts counts = history.counts();
+        String description = describe(state, files);
         return new DamageReport(
-                state,
-                files,
-                lost,
-                failsCalls,
-                describe(state, files),
-                counts.values(),
-                counts.files(),
-                counts.stores());
+                state, files, lost, failsCalls, description, counts.values(), counts.files(), counts.stores());
     }
 
     private String describe(DamageReport.State state, List<String> files) {

@@ -17,31 +17,20 @@ final class DamageUpkeep {
 
     private final Replica replica;
     private final ReplicaDamage damage;
-    private final NodeDirectory directory;
-    private final RepairContext context;
+    private final NodeContext context;
     private final Interval lostRetry;
     private final Interval tableRetry;
-    private final Interval logSuspicion;
     private CompletableFuture<Void> checking = CompletableFuture.completedFuture(null);
     private long valuesCounted;
     private long filesCounted;
     private long scrubPasses;
 
-    DamageUpkeep(MessageSender sender, Replica replica, NodeDirectory directory, RepairContext context) {
+    DamageUpkeep(NodeContext context, Replica replica) {
         this.replica = replica;
         this.damage = replica.unwrap(ReplicaDamage.class);
-        this.directory = directory;
         this.context = context;
-        this.lostRetry = new Interval(sender, LOST_RETRY_MILLIS);
-        this.tableRetry = new Interval(sender, TABLE_RETRY_MILLIS);
-        this.logSuspicion = new Interval(sender, MessageSender.PATIENCE_MILLIS);
-    }
-
-    /// Has the newest segments checked, because something in them could not be sent.
-    void suspectLog() {
-        if (logSuspicion.tryRestart()) {
-            damage.suspectLog();
-        }
+        this.lostRetry = new Interval(context.sender(), LOST_RETRY_MILLIS);
+        this.tableRetry = new Interval(context.sender(), TABLE_RETRY_MILLIS);
     }
 
     void countRepairs() {
@@ -72,7 +61,7 @@ final class DamageUpkeep {
         long passes = replica.store().core().scrub().status().passes();
         if (passes > scrubPasses) {
             scrubPasses = passes;
-            if (directory.tryMendFile()) {
+            if (context.directory().tryMendFile()) {
                 LOGGER.log(System.Logger.Level.WARNING, NodeFile.NAME + " was damaged, and has been written anew");
                 context.history().addRepair(1, 0);
             }

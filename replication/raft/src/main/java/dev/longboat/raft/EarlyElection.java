@@ -27,7 +27,7 @@ final class EarlyElection {
 
     private long graceEndsMillis;
 
-    private record Report(Message.LeaderGone gone, long cameMillis) {}
+    private record Report(NodeId from, int term, EntryId last, long cameMillis) {}
 
     EarlyElection(MessageSender sender, RaftLog log, Raft raft) {
         this.sender = sender;
@@ -37,7 +37,7 @@ final class EarlyElection {
 
     /// Takes what the network has seen of a node. It matters only if that is the leader.
     void take(Call.Gone gone) {
-        List<NodeId> voters = log.lastMembership().members().voters();
+        List<NodeId> voters = log.members().voters();
         if (raft.leader().equals(Optional.of(gone.node())) && voters.contains(sender.self())) {
             Message.LeaderGone report = new Message.LeaderGone(raft.term(), log.last());
             take(sender.self(), report);
@@ -46,7 +46,7 @@ final class EarlyElection {
     }
 
     void take(NodeId from, Message.LeaderGone report) {
-        if (reports.put(from, new Report(report, sender.millis())) == null) {
+        if (reports.put(from, new Report(from, report.term(), report.last(), sender.millis())) == null) {
             graceEndsMillis = sender.millis() + GRACE_MILLIS;
         }
     }
@@ -61,11 +61,10 @@ final class EarlyElection {
         if (reports.isEmpty()) {
             return;
         }
-        Members members = log.lastMembership().members();
+        Members members = log.members();
         long now = sender.millis();
         reports.keySet().retainAll(members.voters());
-        reports.values()
-                .removeIf(report -> report.gone().term() != raft.term() || now - report.cameMillis() >= REPORT_MILLIS);
+        reports.values().removeIf(report -> report.term() != raft.term() || now - report.cameMillis() >= REPORT_MILLIS);
         boolean isComplete = reports.size() == members.voters().size() - 1 || now >= graceEndsMillis;
         Optional<NodeId> leader = raft.leader();
         if (leader.isPresent()
@@ -79,15 +78,10 @@ final class EarlyElection {
 
     /// The reporter with the most recent log, and among equals the one with the lowest id.
     private NodeId candidate() {
-        return reports.entrySet().stream()
-                .reduce((best, next) -> best.getValue()
-                                .gone()
-                                .last()
-                                .isBefore(next.getValue().gone().last())
-                        ? next
-                        : best)
+        return reports.values().stream()
+                .reduce((best, next) -> best.last().isBefore(next.last()) ? next : best)
                 .orElseThrow()
-                .getKey();
+                .from();
     }
 
     /// How long it may be until the next step.

@@ -31,6 +31,7 @@ final class FollowerRole implements Closeable {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.raft");
     private static final long QUIET_MILLIS = 60_000;
 
+    private final NodeContext context;
     private final MessageSender sender;
     private final Replica replica;
     private final RaftLog log;
@@ -52,8 +53,7 @@ final class FollowerRole implements Closeable {
 
     private final Interval avoidance;
 
-    /// Until when the warning of a full disk is not repeated.
-    private long quietUntil = Long.MIN_VALUE;
+    private final Interval fullDiskWarning;
 
     private @Nullable Shortage shortage;
 
@@ -83,24 +83,18 @@ final class FollowerRole implements Closeable {
         }
     }
 
-    FollowerRole(
-            MessageSender sender,
-            Replica replica,
-            RaftLog log,
-            Raft raft,
-            NodeDirectory directory,
-            SnapshotBackoff delay,
-            Forwarding forwarding,
-            Repairs repairs) {
+    FollowerRole(NodeContext context, Replica replica, RaftLog log, Raft raft, Forwarding forwarding, Repairs repairs) {
+        this.context = context;
         this.repairs = repairs;
-        this.sender = sender;
+        this.sender = context.sender();
         this.replica = replica;
         this.log = log;
         this.raft = raft;
-        this.directory = directory;
-        this.delay = delay;
+        this.directory = context.directory();
+        this.delay = context.snapshotBackoff();
         this.forwarding = forwarding;
         this.avoidance = new Interval(sender, QUIET_MILLIS);
+        this.fullDiskWarning = new Interval(sender, QUIET_MILLIS);
     }
 
     void take(NodeId leader, Message.AppendEntries append) throws IOException {
@@ -193,18 +187,13 @@ final class FollowerRole implements Closeable {
         return noted(replica.hasRoomFor(bytes + awaited.entry().payload().remaining()) && replica.mayKeep(part));
     }
 
+    /// Returns whether there is room, and otherwise warns of a full disk. If the same entry has
+    /// waited for long, this also ends the errands with large values.
     private boolean noted(boolean hasRoom) {
-        if (!hasRoom) {
-            noteShortage();
+        if (hasRoom) {
+            return true;
         }
-        return hasRoom;
-    }
-
-    /// Warns of a full disk. If the same entry has waited for long, this also ends the errands with
-    /// large values.
-    private void noteShortage() {
-        if (sender.millis() >= quietUntil) {
-            quietUntil = sender.millis() + QUIET_MILLIS;
+        if (fullDiskWarning.tryRestart()) {
             LOGGER.log(System.Logger.Level.WARNING, "the disk is full: no entries are taken until space is freed");
         }
         long index = log.last().index();
@@ -213,6 +202,7 @@ final class FollowerRole implements Closeable {
         if (sender.millis() - since >= MessageSender.PATIENCE_MILLIS) {
             forwarding.dropLargeValues();
         }
+        return false;
     }
 
     /// Whether the next entry has found no room, and is still being offered.
@@ -235,8 +225,7 @@ final class FollowerRole implements Closeable {
         delay.noteTry();
         try {
             replica.makeRoomFor(Disk.BLOCK_BYTES);
-            Disk next = directory.beginNext(sender.cluster(), sender.ports().clock());
-            snapshotFetch = SnapshotFetch.begin(sender, leader, next, repairs.apart());
+            snapshotFetch = new SnapshotFetch(context, leader);
         } catch (DiskFullException _) {
             directory.discardNext();
             delay.putOff();
@@ -247,7 +236,7 @@ final class FollowerRole implements Closeable {
     private void deliver(NodeId leader, Message.AppendEntries append, Optional<ReplicaEntry.Parts> parts)
             throws IOException {
         giveUpSnapshot();
-        raft.deliver(leader, new ReceivedEntries(append, parts));
+        raft.deliver(leader, append, parts);
     }
 
     private void await(NodeId leader, Message.AppendEntries append) {

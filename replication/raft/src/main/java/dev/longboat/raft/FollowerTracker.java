@@ -73,8 +73,7 @@ final class FollowerTracker {
         Progress progress = known.get(to);
         return progress != null
                 && progress.index() == log.last().index()
-                && readQuorum.maySpare(
-                        to, log.applied().index(), log.lastMembership().members());
+                && readQuorum.maySpare(to, log.applied().index(), log.members());
     }
 
     /// Returns a message with the next entries that a node lacks, which is sent now.
@@ -96,7 +95,7 @@ final class FollowerTracker {
         if (now - sentMillis >= 2 * MessageSender.HEARTBEAT_MILLIS
                 && now - madeMillis < MessageSender.PATIENCE_MILLIS) {
             sentMillis = now;
-            heartbeats.keySet().retainAll(log.lastMembership().members().all());
+            heartbeats.keySet().retainAll(log.members().all());
             heartbeats.forEach(sender::send);
         }
     }
@@ -132,11 +131,9 @@ final class FollowerTracker {
     /// @return as much of it as MicroRaft may know
     Optional<Message.AppendReply> count(NodeId from, Message.AppendReply answer) {
         readQuorum.answered(from);
-        known.merge(
-                from,
-                new Progress(answer.index(), answer.echo().round(), sender.millis(), answer.capacity()),
-                Progress::then);
-        Members members = log.lastMembership().members();
+        Progress told = new Progress(answer.index(), answer.echo().round(), sender.millis(), answer.capacity());
+        known.merge(from, told, Progress::then);
+        Members members = log.members();
         if (sender.millis() - begunMillis >= MessageSender.SILENCE_MILLIS && !hasMajority(members)) {
             return Optional.empty();
         }
@@ -153,7 +150,7 @@ final class FollowerTracker {
     /// Whether a node answers, and says that it cannot take its next entry.
     boolean isStalled(NodeId node) {
         Progress progress = known.get(node);
-        return progress != null && answers(node) && !progress.capacity().includes(WriteCapacity.ENTRIES);
+        return progress != null && answers(node) && !progress.can(WriteCapacity.ENTRIES);
     }
 
     /// Returns the highest number that enough voters have reached to be a majority with this node.
@@ -191,11 +188,11 @@ final class FollowerTracker {
     /// Whether all voters have answered in this term, or have had the time for it.
     boolean areKnown() {
         return sender.millis() - begunMillis >= MessageSender.SILENCE_MILLIS
-                || log.lastMembership().members().voters().stream().allMatch(this::answers);
+                || log.members().voters().stream().allMatch(this::answers);
     }
 
     boolean haveAllVotersCaughtUp() {
-        return sender.others(log.lastMembership().members().voters()).stream().allMatch(this::hasCaughtUp);
+        return sender.others(log.members().voters()).stream().allMatch(this::hasCaughtUp);
     }
 
     /// Whether another voter could be elected, and could then commit. Either the voters that lack
@@ -204,7 +201,7 @@ final class FollowerTracker {
     ///
     /// @param hasRoomHere whether this node has room for a membership entry
     boolean couldAnotherCommit(boolean hasRoomHere) {
-        int majority = log.lastMembership().members().majority();
+        int majority = log.members().majority();
         LongPredicate couldContinue = index ->
                 countVoters(other -> other.can(other.index() < index ? WriteCapacity.ENTRIES : WriteCapacity.NOTES))
                                 + (hasRoomHere ? 1 : 0)
@@ -223,7 +220,7 @@ final class FollowerTracker {
 
     /// Counts among the other voters that answer.
     private long countVoters(Predicate<Progress> isSo) {
-        return log.lastMembership().members().voters().stream()
+        return log.members().voters().stream()
                 .filter(this::answers)
                 .map(known::get)
                 .filter(Objects::nonNull)
@@ -233,7 +230,7 @@ final class FollowerTracker {
 
     /// Says for people what is known of each voter that lacks the last entry.
     String describeLaggards() {
-        return sender.others(log.lastMembership().members().voters()).stream()
+        return sender.others(log.members().voters()).stream()
                 .flatMap(node -> describeLag(node).map(lag -> sender.name(node) + " " + lag).stream())
                 .collect(Collectors.joining("; "));
     }
@@ -270,7 +267,7 @@ final class FollowerTracker {
     /// Whether a node has said that it could take puts as the leader.
     boolean takesPuts(NodeId node) {
         Progress progress = known.get(node);
-        return progress != null && progress.capacity().includes(WriteCapacity.PUTS);
+        return progress != null && progress.can(WriteCapacity.PUTS);
     }
 
     /// Whether a node has confirmed all that is applied here.
@@ -281,7 +278,7 @@ final class FollowerTracker {
 
     /// Whether another member lacks applied entries, and could still catch up without a snapshot.
     boolean mayNeedTheBacklog() {
-        return log.lastMembership().members().all().stream()
+        return log.members().all().stream()
                 .filter(node -> !node.equals(sender.self()) && !node.isFront())
                 .anyMatch(node -> !hasAllApplied(node) && !needsSnapshot(node));
     }
@@ -298,7 +295,7 @@ final class FollowerTracker {
         Comparator<Progress> byFitness = Comparator.comparing(Progress::capacity)
                 .thenComparingLong(Progress::index)
                 .thenComparingLong(Progress::heardMillis);
-        return log.lastMembership().members().voters().stream()
+        return log.members().voters().stream()
                 .filter(this::hasCaughtUp)
                 .sorted(Comparator.comparing(node -> Objects.requireNonNull(known.get(node)), byFitness.reversed()));
     }
@@ -308,11 +305,10 @@ final class FollowerTracker {
     long slowestIndex(Predicate<NodeId> isCopying) {
         long slowest = Long.MAX_VALUE;
         for (Map.Entry<NodeId, Progress> each : known.entrySet()) {
+            NodeId node = each.getKey();
             Progress progress = each.getValue();
-            boolean hasUse = !needsSnapshot(each.getKey()) || isCopying.test(each.getKey());
-            if (hasUse
-                    && !each.getKey().isFront()
-                    && sender.millis() - progress.heardMillis() < MessageSender.PATIENCE_MILLIS) {
+            boolean hasUse = (!needsSnapshot(node) || isCopying.test(node)) && !node.isFront();
+            if (hasUse && sender.millis() - progress.heardMillis() < MessageSender.PATIENCE_MILLIS) {
                 slowest = Math.min(slowest, progress.index());
             }
         }

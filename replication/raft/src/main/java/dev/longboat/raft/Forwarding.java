@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Request forwarding: brings the requests (errands) of this node's callers to the leader, each in
@@ -49,11 +50,12 @@ final class Forwarding {
 
     void take(Message.ForwardReplies answers) {
         if (forwardClient != null) {
-            forwardClient.take(
-                    answers,
-                    (errand, answer) ->
-                            answered.addLast(new Answered(errand, answer, answers.applied(), sender.millis())));
+            forwardClient.take(answers, keepUntilApplied(answers.applied()));
         }
+    }
+
+    private BiConsumer<Errand, ByteBuffer> keepUntilApplied(long index) {
+        return (errand, answer) -> answered.addLast(new Answered(errand, answer, index, sender.millis()));
     }
 
     /// Gives the answers that are due, and passes on the errands that wait.
@@ -61,8 +63,7 @@ final class Forwarding {
         // A leader without a majority has waited for some of the time before it stepped down.
         errands.settleLastBatch(MessageSender.PATIENCE_MILLIS - MessageSender.SILENCE_MILLIS);
         if (forwardClient != null) {
-            forwardClient.readLog(
-                    (errand, answer) -> answered.addLast(new Answered(errand, answer, 0, sender.millis())));
+            forwardClient.readLog(keepUntilApplied(0));
         }
         settle(sender.millis() - MessageSender.SILENCE_MILLIS);
         if (forwardClient != null && !forwardClient.tend(knownLeader)) {

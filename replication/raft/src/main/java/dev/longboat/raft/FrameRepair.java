@@ -25,8 +25,7 @@ final class FrameRepair {
     private static final int QUERIES_MAX = 8;
 
     private final MessageSender sender;
-    private final NodeDirectory directory;
-    private final RepairContext context;
+    private final NodeContext context;
     private final Interval repeat;
 
     /// The searches of this node's files for other nodes.
@@ -39,9 +38,8 @@ final class FrameRepair {
         T in(StoppedStore store) throws IOException;
     }
 
-    FrameRepair(MessageSender sender, NodeDirectory directory, RepairContext context) {
-        this.sender = sender;
-        this.directory = directory;
+    FrameRepair(NodeContext context) {
+        this.sender = context.sender();
         this.context = context;
         this.repeat = new Interval(sender, MessageSender.PATIENCE_MILLIS);
     }
@@ -65,7 +63,7 @@ final class FrameRepair {
     }
 
     private <T> CompletableFuture<T> begin(Search<T> search) {
-        StoppedStore store = new StoppedStore(directory.store());
+        StoppedStore store = new StoppedStore(context.directory().store());
         return CompletableFuture.supplyAsync(
                 () -> {
                     try {
@@ -86,9 +84,8 @@ final class FrameRepair {
         searches.entrySet().removeIf(search -> {
             Future.State state = search.getValue().state();
             if (state == Future.State.SUCCESS) {
-                search.getValue()
-                        .resultNow()
-                        .forEach(payload -> sender.send(search.getKey(), new RepairMessage.FrameReply(payload)));
+                List<ByteBuffer> found = search.getValue().resultNow();
+                found.forEach(payload -> sender.send(search.getKey(), new RepairMessage.FrameReply(payload)));
             }
             return state != Future.State.RUNNING;
         });

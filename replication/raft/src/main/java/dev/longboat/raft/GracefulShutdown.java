@@ -40,7 +40,7 @@ final class GracefulShutdown {
     }
 
     private boolean isNeeded() {
-        boolean leads = raft.leadsIn(raft.term());
+        boolean leads = raft.leads();
         if (leads || (ledMillis.isPresent() && raft.lead().isEmpty())) {
             ledMillis = OptionalLong.of(sender.millis());
         }

@@ -142,7 +142,7 @@ final class LeaderRole {
         if (isOn() && !raft.leadsIn(term)) {
             end();
         }
-        if (!isOn() && (!raft.leadsIn(raft.term()) || log.applied().term() == raft.term())) {
+        if (!isOn() && (!raft.leads() || log.applied().term() == raft.term())) {
             stall = Optional.empty(); // That of a leader whose first entry was waiting.
         }
         if (!isOn() && raft.leadsIn(log.applied().term())) {
@@ -155,7 +155,7 @@ final class LeaderRole {
     /// An entry that no majority takes holds up all writes, also those that would make room. Only
     /// a leader that lacks it can take it back, so the followers that have a large one stand back.
     private void watchProgress() {
-        stallDetector.step(raft.leadsIn(raft.term()));
+        stallDetector.step(raft.leads());
         if (stallDetector.isSuspected() && raft.leader().isPresent()) {
             raft.standBack();
         }
@@ -235,8 +235,7 @@ final class LeaderRole {
     }
 
     private MembershipChecks membershipChecks() {
-        return new MembershipChecks(
-                sender.self(), log.lastMembership().members(), raft.followers(), replica.hasRoomForSmallEntries());
+        return new MembershipChecks(sender.self(), log.members(), raft.followers(), replica.hasRoomForSmallEntries());
     }
 
     /// Whether there is room to record a reform. A removal is often followed by the membership
@@ -263,7 +262,7 @@ final class LeaderRole {
     }
 
     private void begin(Call.Reconfigure reconfigure) throws IOException {
-        Members members = log.lastMembership().members();
+        Members members = log.members();
         CompletableFuture<Reform.Outcome> outcome = reconfigure.outcome();
         Runnable unknown = () -> outcome.complete(new Reform.Outcome.Unknown());
         underWay = new InFlight(outcome, unknown, unknown, unknown); // This holds if the node fails now.

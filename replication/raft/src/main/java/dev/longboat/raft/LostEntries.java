@@ -117,7 +117,7 @@ final class LostEntries {
                 ? newest.voters().stream()
                         .filter(voter -> !logEnds.containsKey(voter))
                         .toList()
-                : Stream.concat(heard.stream(), log.lastMembership().members().voters().stream())
+                : Stream.concat(heard.stream(), log.members().voters().stream())
                         .distinct()
                         .toList();
         List<NodeId> others = sender.others(awaited);
@@ -151,7 +151,7 @@ final class LostEntries {
         return isStandIn
                 ? new RepairMessage.LogEndReply(number, endInFiles.orElse(EntryId.NONE), List.of())
                 : new RepairMessage.LogEndReply(
-                        number, log.last(), log.lastMembership().members().voters());
+                        number, log.last(), log.members().voters());
     }
 
     void take(NodeId from, RepairMessage.LogEndRequest request) {

@@ -85,8 +85,14 @@ final class MessageCodec {
                 target.put(VOTE_REPLY).put(term).put(isTrial).put(isGranted);
             case Message.TimeoutNow(var term, var last) ->
                 pack(last, target.put(TIMEOUT_NOW).put(term));
-            case Message.AppendEntries append -> packAppend(append, target.put(APPEND_ENTRIES));
-            case Message.AppendReply answer -> packAppendReply(answer, target.put(APPEND_REPLY));
+            case Message.AppendEntries(var term, var echo, var previous, var isOldest, var committed, var entries) -> {
+                pack(previous, pack(echo, target.put(APPEND_ENTRIES).put(term)));
+                yield target.put(isOldest).put(committed).put(entries, each -> packEntry(each, target));
+            }
+            case Message.AppendReply(var term, var echo, var index, var capacity) -> {
+                pack(echo, target.put(APPEND_REPLY).put(term)).put(index);
+                yield capacity == WriteCapacity.PUTS ? target : target.put(capacity); // The usual one is left out.
+            }
             case Message.Repair(var content) -> RepairCodec.pack(content, target.put(REPAIR));
             case Message.StaleTerm(var term) -> target.put(STALE_TERM).put(term);
             case Message.LeaderGone(var term, var last) ->
@@ -102,13 +108,23 @@ final class MessageCodec {
             case Message.ReadIndexReply(var question, var index) ->
                 target.put(READ_INDEX_REPLY).put(question).put(index);
             case Message.SnapshotRequest wanted -> packWanted(wanted, target.put(SNAPSHOT_REQUEST));
-            case Message.SnapshotReply reply -> packSnapshotReply(reply, target.put(SNAPSHOT_REPLY));
+            case Message.SnapshotReply(var wanted, var files, var imageBytes, var name, var fileBytes, var bytes) -> {
+                packWanted(wanted, target.put(SNAPSHOT_REPLY)).put(files).put(imageBytes);
+                yield target.put(name).put(fileBytes).put(bytes);
+            }
             case Message.OpenSession(var term, var question) ->
                 target.put(OPEN_SESSION).put(term).put(question);
             case Message.SessionOpened(var question, var session) ->
                 target.put(SESSION_OPENED).put(question).put(session);
-            case Message.ForwardBatch items -> packForwardBatch(items, target.put(FORWARD_BATCH));
-            case Message.ForwardReplies answers -> packForwardReplies(answers, target.put(FORWARD_REPLIES));
+            case Message.ForwardBatch(var session, var isReminder, var awaited, var first, var items) -> {
+                target.put(FORWARD_BATCH).put(session).put(isReminder).put(awaited, each -> target.put((long) each));
+                yield target.put(first).put(items, target::put);
+            }
+            case Message.ForwardReplies(var session, var taken, var isOver, var hasGap, var applied, var answers) -> {
+                target.put(FORWARD_REPLIES).put(session).put(taken).put(isOver).put(hasGap);
+                yield target.put(applied)
+                        .put(answers, each -> target.put(each.number()).put(each.bytes()));
+            }
             case Message.RollbackProbe(var term, var entry, var last) ->
                 pack(last, pack(entry, target.put(ROLLBACK_PROBE).put(term)));
             case Message.RolledBack(var confirmedIndex, var lastIndex) ->
@@ -122,8 +138,20 @@ final class MessageCodec {
             case REQUEST_VOTE -> new Message.RequestVote(source.u32(), id(source), source.flag(), source.flag());
             case VOTE_REPLY -> new Message.VoteReply(source.u32(), source.flag(), source.flag());
             case TIMEOUT_NOW -> new Message.TimeoutNow(source.u32(), id(source));
-            case APPEND_ENTRIES -> append(source);
-            case APPEND_REPLY -> appended(source);
+            case APPEND_ENTRIES ->
+                new Message.AppendEntries(
+                        source.u32(),
+                        echo(source),
+                        id(source),
+                        source.flag(),
+                        source.u64(),
+                        source.list(() -> entry(source)));
+            case APPEND_REPLY ->
+                new Message.AppendReply(
+                        source.u32(),
+                        echo(source),
+                        source.u64(),
+                        source.isAtEnd() ? WriteCapacity.PUTS : source.oneOf(WriteCapacity.values()));
             case REPAIR -> new Message.Repair(RepairCodec.unpack(source));
             case STALE_TERM -> new Message.StaleTerm(source.u32());
             case LEADER_GONE -> new Message.LeaderGone(source.u32(), id(source));
@@ -144,18 +172,21 @@ final class MessageCodec {
                         source.view());
             case OPEN_SESSION -> new Message.OpenSession(source.u32(), source.u64());
             case SESSION_OPENED -> new Message.SessionOpened(source.u64(), source.u64());
-            case FORWARD_BATCH -> items(source);
-            case FORWARD_REPLIES -> answers(source);
+            case FORWARD_BATCH ->
+                new Message.ForwardBatch(
+                        source.u64(), source.flag(), source.list(source::u64), source.u64(), source.list(source::view));
+            case FORWARD_REPLIES ->
+                new Message.ForwardReplies(
+                        source.u64(),
+                        source.u64(),
+                        source.flag(),
+                        source.flag(),
+                        source.u64(),
+                        source.list(() -> new Message.ForwardReply(source.u64(), source.view())));
             case ROLLBACK_PROBE -> new Message.RollbackProbe(source.u32(), id(source), id(source));
             case ROLLED_BACK -> new Message.RolledBack(source.u64(), source.u64());
             default -> throw new IllegalArgumentException("a message of unknown kind " + kind);
         };
-    }
-
-    private static Packer packAppend(Message.AppendEntries append, Packer target) {
-        pack(append.echo(), target.put(append.term()));
-        pack(append.previous(), target).put(append.isOldest()).put(append.committed());
-        return target.put(append.entries(), each -> packEntry(each, target));
     }
 
     private static void packEntry(Message.Entry entry, Packer target) {
@@ -178,59 +209,6 @@ final class MessageCodec {
     /// The answer is copied, because it is kept for longer than the message.
     private static Slip slip(Unpacker source) {
         return new Slip(source.u64(), source.u64(), ByteBuffer.wrap(source.bytes()));
-    }
-
-    private static Message append(Unpacker source) {
-        return new Message.AppendEntries(
-                source.u32(), echo(source), id(source), source.flag(), source.u64(), source.list(() -> entry(source)));
-    }
-
-    /// The usual write capacity is left out.
-    private static Packer packAppendReply(Message.AppendReply answer, Packer target) {
-        pack(answer.echo(), target.put(answer.term())).put(answer.index());
-        return answer.capacity() == WriteCapacity.PUTS ? target : target.put(answer.capacity());
-    }
-
-    private static Message.AppendReply appended(Unpacker source) {
-        return new Message.AppendReply(
-                source.u32(),
-                echo(source),
-                source.u64(),
-                source.isAtEnd() ? WriteCapacity.PUTS : source.oneOf(WriteCapacity.values()));
-    }
-
-    private static Packer packSnapshotReply(Message.SnapshotReply reply, Packer target) {
-        packWanted(reply.wanted(), target).put(reply.fileCount()).put(reply.imageBytes());
-        return target.put(reply.name()).put(reply.fileBytes()).put(reply.bytes());
-    }
-
-    private static Packer packForwardBatch(Message.ForwardBatch items, Packer target) {
-        target.put(items.session()).put(items.isReminder()).put(items.awaited(), number -> target.put((long) number));
-        return target.put(items.first()).put(items.items(), target::put);
-    }
-
-    private static Message items(Unpacker source) {
-        return new Message.ForwardBatch(
-                source.u64(), source.flag(), source.list(source::u64), source.u64(), source.list(source::view));
-    }
-
-    private static Packer packForwardReplies(Message.ForwardReplies answers, Packer target) {
-        target.put(answers.session())
-                .put(answers.taken())
-                .put(answers.isOver())
-                .put(answers.hasGap())
-                .put(answers.applied());
-        return target.put(answers.answers(), each -> target.put(each.number()).put(each.bytes()));
-    }
-
-    private static Message answers(Unpacker source) {
-        return new Message.ForwardReplies(
-                source.u64(),
-                source.u64(),
-                source.flag(),
-                source.flag(),
-                source.u64(),
-                source.list(() -> new Message.ForwardReply(source.u64(), source.view())));
     }
 
     private static Packer packWanted(Message.PartRequest wanted, Packer target) {
@@ -257,11 +235,11 @@ final class MessageCodec {
         return new Message.Echo(source.u64(), source.u64());
     }
 
-    private static Packer pack(EntryId id, Packer target) {
+    static Packer pack(EntryId id, Packer target) {
         return target.put(id.term()).put(id.index());
     }
 
-    private static EntryId id(Unpacker source) {
+    static EntryId id(Unpacker source) {
         return new EntryId(source.u32(), source.u64());
     }
 }

@@ -25,7 +25,12 @@ final class MicroRaftStorage implements RaftStore, StateMachine, InternalCommitA
     private final FailStop.Work beforeSync;
 
     /// The message that MicroRaft handles now, if it brings entries.
-    private Optional<ReceivedEntries> received = Optional.empty();
+    private Optional<Received> received = Optional.empty();
+
+    /// Entries of the leader that can be appended as they are.
+    ///
+    /// @param parts all parts of the last entry, if they are needed
+    record Received(Message.AppendEntries append, Optional<ReplicaEntry.Parts> parts) {}
 
     /// @param beforeSync sends what need not wait for the disk
     MicroRaftStorage(RaftLog log, NodeDirectory directory, FailStop failStop, FailStop.Work beforeSync) {
@@ -36,7 +41,7 @@ final class MicroRaftStorage implements RaftStore, StateMachine, InternalCommitA
     }
 
     /// Says where the payloads of the next entries are; empty when this node makes them.
-    void expect(Optional<ReceivedEntries> next) {
+    void expect(Optional<Received> next) {
         received = next;
     }
 
@@ -63,17 +68,15 @@ final class MicroRaftStorage implements RaftStore, StateMachine, InternalCommitA
     }
 
     private void append(LogEntry entry) throws IOException {
-        if (received.isPresent()) {
-            log.append(received.get().entry(entry.getIndex()), received.get().parts());
+        if (received.orElse(null) instanceof Received(var append, var parts)) {
+            int place = Math.toIntExact(entry.getIndex() - append.previous().index() - 1);
+            log.append(append.entries().get(place), parts);
         } else if (entry.getOperation() instanceof ReplicaEntry proposed) {
             log.add(proposed);
         } else if (entry.getOperation() instanceof UpdateRaftGroupMembersOp change) {
             log.append(new MembershipEntry(entry.getTerm(), entry.getIndex(), MicroRaftAdapter.members(change)));
         } else {
-            log.append(new MembershipEntry(
-                    entry.getTerm(),
-                    log.lastMembership().since(),
-                    log.lastMembership().members()));
+            log.append(new MembershipEntry(entry.getTerm(), log.lastMembership().since(), log.members()));
         }
         if (!log.last().equals(new EntryId(entry.getTerm(), entry.getIndex()))) {
             throw new IllegalStateException("the journal ends with " + log.last() + ", not with " + entry);

@@ -8,7 +8,6 @@ import dev.longboat.disk.Disk;
 import dev.longboat.disk.DiskFullException;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.Randomness;
-import dev.longboat.disk.SealedText;
 import dev.longboat.disk.TooManyFilesException;
 import dev.longboat.engine.Store;
 import dev.longboat.engine.StoreSeed;
@@ -19,11 +18,14 @@ import dev.longboat.raft.internal.DamageReport;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -54,12 +56,14 @@ public final class Node implements AutoCloseable {
     private final MessageSender sender;
     private final NodeDirectory directory;
     private final NodeRunner runner;
-    private final SnapshotBackoff snapshotBackoff;
-    private final MemberFeatures memberFeatures;
+    private final NodeContext context;
     private final ReplicaOpener opener;
 
     /// Whether it runs on a stand-in if damage keeps its store from opening.
     private final boolean outlivesItsStore;
+
+    /// The features that the other members have announced since this node was opened.
+    private final Map<NodeId, Features> announced = new ConcurrentHashMap<>();
 
     private final Inbox inbox = new Inbox();
     private final Transactor transactor = new Transactor();
@@ -79,19 +83,28 @@ public final class Node implements AutoCloseable {
     private Optional<Disk> copy = Optional.empty();
 
     private Node(
-            MessageSender sender,
-            NodeOptions options,
             NodeDirectory directory,
+            Cluster cluster,
+            NodePorts ports,
+            NodeOptions options,
             NodeRunner runner,
             boolean outlivesItsStore)
             throws IOException {
-        this.sender = sender;
+        this.sender = new MessageSender(cluster, directory.file().node(), ports);
         this.directory = directory;
         this.runner = runner;
-        this.snapshotBackoff = new SnapshotBackoff(sender);
         this.outlivesItsStore = outlivesItsStore;
-        this.opener = new ReplicaOpener(sender, options, directory, snapshotBackoff, new Hosting(), runner);
-        this.memberFeatures = new MemberFeatures(sender.self());
+        RepairHistory history = new RepairHistory(ports.disk(), ports.clock());
+        this.context = new NodeContext(
+                sender,
+                options,
+                directory,
+                runner,
+                new Hosting(),
+                new SnapshotBackoff(sender),
+                history,
+                new AtomicBoolean());
+        this.opener = new ReplicaOpener(context);
         this.raftReplica = opener.openOwnStore(outlivesItsStore);
         this.status = raftReplica.status();
         this.isSetBack = directory.isSetBack();
@@ -121,10 +134,7 @@ public final class Node implements AutoCloseable {
 
     /// Returns the cluster of the node in a directory; empty if it has none. This changes nothing.
     public static Optional<Cluster> clusterAt(Disk disk) throws IOException {
-        return isAt(disk)
-                ? NodeFile.decode(SealedText.read(disk, NodeFile.NAME, NodeFile.BYTES_MAX))
-                        .cluster()
-                : Optional.empty();
+        return isAt(disk) ? NodeFile.read(disk).cluster() : Optional.empty();
     }
 
     /// Gives a new id to the node in a directory, whose vote is unreadable or missing. It keeps its
@@ -167,12 +177,7 @@ public final class Node implements AutoCloseable {
         NodeDirectory directory = NodeDirectory.open(ports.disk(), () -> NodeId.draw(ports.randomness()));
         try {
             directory.join(cluster, ports.clock());
-            return new Node(
-                    new MessageSender(cluster, directory.file().node(), ports),
-                    options,
-                    directory,
-                    runner,
-                    outlivesItsStore);
+            return new Node(directory, cluster, ports, options, runner, outlivesItsStore);
         } catch (IOException | RuntimeException e) {
             directory.close();
             throw e;
@@ -238,13 +243,13 @@ public final class Node implements AutoCloseable {
     /// Says whether this node's data differs from that of a majority. It then hands over if it
     /// leads, sends no snapshot, and refuses reads and watches of keys.
     public void noteDiffers(boolean isSo) {
-        opener.repairContext().differs().set(isSo);
+        context.differs().set(isSo);
     }
 
     /// Counts the repair of a file that the node's owner keeps in its directory. This waits for the
     /// disk.
     public void noteFileRepaired() {
-        opener.repairContext().history().addRepair(1, 0);
+        context.history().addRepair(1, 0);
     }
 
     /// Takes a message that the [Network] has brought. One that is damaged, or meant for another
@@ -258,9 +263,8 @@ public final class Node implements AutoCloseable {
     /// Like [#receive(byte\[\])], for a network that knows the sender. A message in the name of
     /// another node is dropped.
     public void receive(NodeId from, byte[] message) {
-        take(
-                message,
-                MessageCodec.decode(message).filter(envelope -> envelope.from().equals(from)));
+        Optional<Envelope> envelope = MessageCodec.decode(message);
+        take(message, envelope.filter(it -> it.from().equals(from)));
     }
 
     private void take(byte[] message, Optional<Envelope> envelope) {
@@ -288,13 +292,18 @@ public final class Node implements AutoCloseable {
     /// feature that is not required only if this was said of every other member. To be called again
     /// now and then, because what is said of a node that is no member yet is forgotten.
     public void noteFeatures(NodeId other, Features features) {
-        memberFeatures.note(other, features, status.members());
+        Members members = status.members();
+        announced.put(other, features);
+        announced.keySet().retainAll(members.all());
         raftReplica.repairs().hear(other);
     }
 
     /// The features that every member has announced to this node.
     public Features announcedByAll() {
-        return memberFeatures.byAll(status.members());
+        // A member that has not been heard has the features that are required.
+        return sender.others(status.members().all()).stream()
+                .map(member -> announced.getOrDefault(member, Features.REQUIRED))
+                .reduce(Features.SUPPORTED, Features::intersection);
     }
 
     /// Says that the process of another node seems to have ended: all its connections are closed,
@@ -452,7 +461,7 @@ public final class Node implements AutoCloseable {
             }
             raftReplica.repairs().keepBooks();
             if (wasDamaged) {
-                opener.repairContext().history().addRepair(0, 1);
+                context.history().addRepair(0, 1);
                 LOGGER.log(System.Logger.Level.INFO, "a snapshot has replaced the damaged store");
             } else if (wasSetBack) {
                 LOGGER.log(
@@ -473,7 +482,7 @@ public final class Node implements AutoCloseable {
             StoreSeed.adoptStoreId(disk);
             next = opener.openRaftReplica(disk);
         } catch (DiskFullException _) {
-            snapshotBackoff.putOff();
+            context.snapshotBackoff().putOff();
             return Optional.empty();
         } catch (CorruptionException
                 | StoreFormatException
@@ -481,13 +490,13 @@ public final class Node implements AutoCloseable {
                 | ForeignFormatException
                 | NoSuchFileException e) {
             LOGGER.log(System.Logger.Level.WARNING, "a snapshot is damaged, and is fetched again: " + e.getMessage());
-            opener.repairContext().history().addSpoiltSnapshot();
+            context.history().addSpoiltSnapshot();
             return Optional.empty();
         } catch (ResourceExhaustedException e) {
             if (e.reason() != ResourceExhaustedException.Reason.DISK_FULL) {
                 throw e;
             }
-            snapshotBackoff.putOff();
+            context.snapshotBackoff().putOff();
             return Optional.empty();
         }
         if (next.last().isBefore(own)

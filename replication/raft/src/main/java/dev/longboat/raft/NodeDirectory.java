@@ -82,7 +82,7 @@ final class NodeDirectory implements Closeable {
         Closeable lock = disk.lock(DataDirectory.LOCK);
         try {
             NodeFile file = disk.exists(NodeFile.NAME)
-                    ? NodeFile.decode(SealedText.read(disk, NodeFile.NAME, NodeFile.BYTES_MAX))
+                    ? NodeFile.read(disk)
                     : new NodeFile(newId.get(), Optional.empty(), 0, 0, Optional.empty());
             NodeDirectory directory = new NodeDirectory(disk, lock, file);
             directory.hasDiverged = disk.exists(DIVERGED);
@@ -101,14 +101,13 @@ final class NodeDirectory implements Closeable {
     /// Does what [Node#renew] says. Of two stores the older one is taken, because the other may be
     /// half a snapshot.
     static void renew(Disk disk, Cluster cluster, NodeId id) throws IOException {
-        List<Integer> stores = disk.list("").stream()
+        int store = disk.list("").stream()
                 .map(STORE::matcher)
                 .filter(Matcher::matches)
-                .map(name -> Integer.valueOf(name.group(1)))
-                .sorted()
-                .toList();
-        NodeFile file =
-                new NodeFile(id, Optional.of(cluster), stores.isEmpty() ? 1 : stores.getFirst(), 1, Optional.empty());
+                .mapToInt(name -> Integer.parseInt(name.group(1)))
+                .min()
+                .orElse(1);
+        NodeFile file = new NodeFile(id, Optional.of(cluster), store, 1, Optional.empty());
         try (NodeDirectory directory = new NodeDirectory(disk, disk.lock(DataDirectory.LOCK), file)) {
             directory.setAside(file.store() + 1);
             directory.writeAgain();

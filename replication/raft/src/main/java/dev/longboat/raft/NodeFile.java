@@ -1,6 +1,7 @@
 package dev.longboat.raft;
 
 import dev.longboat.disk.DamagedFileException;
+import dev.longboat.disk.Disk;
 import dev.longboat.disk.ForeignFormatException;
 import dev.longboat.disk.NodeLayout;
 import dev.longboat.disk.SealedText;
@@ -65,6 +66,10 @@ record NodeFile(
                 + owed.map(id -> "owes " + id.term() + " " + id.index() + "\n").orElse("")
                 + (isMarked ? "damaged\n" : "");
         return SealedText.of(body);
+    }
+
+    static NodeFile read(Disk disk) throws IOException {
+        return decode(SealedText.read(disk, NAME, BYTES_MAX));
     }
 
     static NodeFile decode(byte[] bytes) throws IOException {

@@ -26,7 +26,6 @@ public record NodeId(long number) implements Comparable<NodeId> {
         return new NodeId(randomness.nextLong() | 1);
     }
 
-    /// Returns the id for a new front.
     static NodeId drawFront(Randomness randomness) {
         return new NodeId((randomness.nextLong() | 2) & ~1L);
     }

@@ -43,13 +43,13 @@ final class PieceFetch {
     private long question;
 
     /// @param isUrgent whether it fetches the pieces for which calls wait, or the others
-    PieceFetch(MessageSender sender, Replica replica, FormerStores formerStores, int messageBytes, boolean isUrgent) {
-        this.sender = sender;
+    PieceFetch(NodeContext context, Replica replica, FormerStores formerStores, boolean isUrgent) {
+        this.sender = context.sender();
         this.replica = replica;
         this.exchange = replica.unwrap(ReplicaDamage.class).exchange();
         this.wanted = replica.unwrap(ReplicaDamage.class).wanted();
         this.formerStores = formerStores;
-        this.messageBytes = messageBytes;
+        this.messageBytes = context.options().messageBytes();
         this.isUrgent = isUrgent;
         this.repeat = new Interval(sender, 2 * MessageSender.HEARTBEAT_MILLIS);
         this.patience = new Interval(sender, ANSWER_MILLIS);

@@ -182,6 +182,10 @@ final class Raft implements Transport {
         return term == term() && leader().equals(Optional.of(sender.self()));
     }
 
+    boolean leads() {
+        return leadsIn(term());
+    }
+
     /// What this node knows of the others as the leader of the present term.
     FollowerTracker followers() {
         if (followers == null || followers.term() != term()) {
@@ -232,9 +236,9 @@ final class Raft implements Transport {
         return !mayNeedPromise || mayPromise();
     }
 
-    void deliver(NodeId from, ReceivedEntries received) throws IOException {
-        storage.expect(Optional.of(received));
-        handle(from, received.append());
+    void deliver(NodeId from, Message.AppendEntries append, Optional<ReplicaEntry.Parts> parts) throws IOException {
+        storage.expect(Optional.of(new MicroRaftStorage.Received(append, parts)));
+        handle(from, append);
         storage.expect(Optional.empty());
     }
 
@@ -306,7 +310,7 @@ final class Raft implements Transport {
 
     /// Sends heartbeats from within a long step, in which MicroRaft cannot run.
     void repeatHeartbeats() {
-        if (leadsIn(term()) && term() != silentTerm) {
+        if (leads() && term() != silentTerm) {
             followers().repeatHeartbeats();
         }
     }
@@ -393,7 +397,7 @@ final class Raft implements Transport {
     /// canvasses. It also lets a node stand just after it has voted, which would depose the winner.
     private boolean mayCampaign(Message.RequestVote voteRequest) throws IOException {
         return !hasRetired
-                && log.lastMembership().members().voters().contains(sender.self())
+                && log.isVoter(sender.self())
                 && (!voteRequest.isTrial() || (sender.millis() >= patientUntil && mayPromise()));
     }
 

@@ -182,6 +182,15 @@ final class RaftLog {
         return notes.lastEntry().getValue();
     }
 
+    /// The members of the last membership entry.
+    Members members() {
+        return lastMembership().members();
+    }
+
+    boolean isVoter(NodeId node) {
+        return members().voters().contains(node);
+    }
+
     /// Takes the entry that was appended to the journal last.
     void add(ReplicaEntry entry) {
         hasUnsynced = true;

@@ -56,35 +56,29 @@ final class RaftReplica implements Closeable {
     /// Puts the parts together. It does nothing before its first step.
     ///
     /// @param openFailure why the node's store does not open, if the replica is its stand-in
-    RaftReplica(
-            MessageSender sender,
-            Replica replica,
-            NodeDirectory directory,
-            SnapshotBackoff delay,
-            NodeOptions options,
-            RepairContext context,
-            Optional<String> openFailure) {
-        this.sender = sender;
+    RaftReplica(NodeContext context, Replica replica, Optional<String> openFailure) {
+        NodeOptions options = context.options();
+        NodeDirectory directory = context.directory();
+        this.sender = context.sender();
         this.replica = replica;
         this.backlogBytes = options.backlogBytes();
         this.segmentBytes = options.store().segmentBytes();
         this.unreadableWarning = new Interval(sender, MessageSender.PATIENCE_MILLIS);
         this.syncTimes = new SyncTimes(sender::millis);
         this.log = new RaftLog(replica, sender.cluster(), options.loadedBytes(), syncTimes);
-        RepairFacts facts = new RepairFacts(directory, context, openFailure);
+        RepairFacts facts = new RepairFacts(context, openFailure);
         this.divergenceCheck = new DivergenceCheck(sender, log, directory);
         this.raft = new Raft(sender, log, directory, facts, options.messageBytes());
         this.stallDetector = new StallDetector(sender, log);
         this.leaderRole = new LeaderRole(sender, replica, log, raft, stallDetector, facts);
-        this.repairs = new Repairs(
-                sender, new Repairs.Parts(replica, log, raft, leaderRole, directory), context, options, facts);
+        this.repairs = new Repairs(context, replica, log, raft, leaderRole, facts);
         this.snapshotSources = new SnapshotSources(sender, replica, log, options.messageBytes(), stallDetector);
         this.readIndexQueue = new ReadIndexQueue(sender);
         this.earlyElection = new EarlyElection(sender, log, raft);
         this.slowDiskCheck = new SlowDiskCheck(sender, log, syncTimes, leaderRole);
         this.forwarding = new Forwarding(sender, replica, log, options.windowBytes());
-        this.delay = delay;
-        this.followerRole = new FollowerRole(sender, replica, log, raft, directory, delay, forwarding, repairs);
+        this.delay = context.snapshotBackoff();
+        this.followerRole = new FollowerRole(context, replica, log, raft, forwarding, repairs);
         this.stallElection = new StallElection(sender, replica, log, raft, followerRole, repairs);
         this.rollbackDetector = new RollbackDetector(sender, log);
         this.forwardServer = new ForwardServer(sender, replica, leaderRole, options.windowBytes());
@@ -132,7 +126,6 @@ final class RaftReplica implements Closeable {
         return readIndexQueue.isAsking();
     }
 
-    /// The last entry of the log.
     EntryId last() {
         return log.last();
     }
@@ -145,9 +138,7 @@ final class RaftReplica implements Closeable {
     Optional<Disk> wholeCopy() {
         return followerRole
                 .wholeCopy()
-                .or(() -> repairs.storeRepair()
-                        .fetch()
-                        .filter(_ -> repairs.storeRepair().isReady()))
+                .or(repairs.storeRepair()::readyFetch)
                 .filter(_ -> repairs.may(Action.FOLLOW))
                 .map(SnapshotFetch::disk);
     }
@@ -162,8 +153,7 @@ final class RaftReplica implements Closeable {
         }
         for (int left = inbox.count(); left > 0; left--) {
             switch (inbox.take()) {
-                case Call.Receive receive ->
-                    read(receive.envelope().from(), receive.envelope().message());
+                case Call.Receive(var envelope, var _) -> read(envelope.from(), envelope.message());
                 case Call.Gone gone -> earlyElection.take(gone);
                 case Call.Read(var passed) -> readIndexQueue.add(passed);
                 case Call.Reconfigure reconfigure -> leaderRole.add(reconfigure);
@@ -189,9 +179,9 @@ final class RaftReplica implements Closeable {
         snapshotSources.step();
         if (log.hasUnreadable()) {
             repairs.suspectLog();
-        }
-        if (log.hasUnreadable() && !leaderRole.giveWay()) {
-            log.dropUnreadable(); // Whoever lacks these entries must make a copy.
+            if (!leaderRole.giveWay()) {
+                log.dropUnreadable(); // Whoever lacks these entries must make a copy.
+            }
         }
         shortenBacklog();
         more |= tend();
@@ -218,7 +208,7 @@ final class RaftReplica implements Closeable {
         if (replica.isPressed()) {
             long keptBytes = backlogBytes / PRESSED_SHARE;
             log.shorten(keptBytes, neededAfter);
-            boolean someoneLags = raft.leadsIn(raft.term()) && raft.followers().mayNeedTheBacklog();
+            boolean someoneLags = raft.leads() && raft.followers().mayNeedTheBacklog();
             log.dropGarbage(someoneLags ? keptBytes + segmentBytes : keptBytes, neededAfter);
         } else {
             log.shorten(backlogBytes, neededAfter);
@@ -345,17 +335,14 @@ final class RaftReplica implements Closeable {
     }
 
     NodeStatus status() {
+        Optional<SnapshotFetch> fetch = followerRole.copy().or(repairs.storeRepair()::fetch);
         return new NodeStatus(
                 role(),
                 raft.term(),
                 raft.leader().filter(_ -> !closed),
                 log.appliedNote().members(),
                 replica.appliedIndex(),
-                followerRole
-                        .copy()
-                        .or(repairs.storeRepair()::fetch)
-                        .map(SnapshotFetch::bytes)
-                        .orElse(0L),
+                fetch.map(SnapshotFetch::bytes).orElse(0L),
                 followerRole.awaitsRoomForSnapshot() ? delay.lackingBytes() : 0,
                 room());
     }

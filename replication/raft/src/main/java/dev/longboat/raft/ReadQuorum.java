@@ -35,9 +35,8 @@ final class ReadQuorum {
     void answered(NodeId from) {
         RoundTrip last = roundTrips.get(from);
         if (last != null && !last.isAnswered()) {
-            roundTrips.put(
-                    from,
-                    new RoundTrip(last.sentMillis(), last.committed(), sender.millis() - last.sentMillis(), true));
+            long millis = sender.millis() - last.sentMillis();
+            roundTrips.put(from, new RoundTrip(last.sentMillis(), last.committed(), millis, true));
         }
     }
 

@@ -33,10 +33,7 @@ final class RepairCodec {
             case RepairMessage.LogEndRequest(var question) ->
                 target.put(LOG_END_REQUEST).put(question);
             case RepairMessage.LogEndReply(var question, var last, var voters) ->
-                target.put(LOG_END_REPLY)
-                        .put(question)
-                        .put(last.term())
-                        .put(last.index())
+                MessageCodec.pack(last, target.put(LOG_END_REPLY).put(question))
                         .put(voters, each -> target.put(each.number()));
             case RepairMessage.FramesRequest(var queries) ->
                 target.put(FRAMES_REQUEST).put(queries, each -> pack(each, target));
@@ -70,9 +67,7 @@ final class RepairCodec {
             case LOG_END_REQUEST -> new RepairMessage.LogEndRequest(source.u64());
             case LOG_END_REPLY ->
                 new RepairMessage.LogEndReply(
-                        source.u64(),
-                        new EntryId(source.u32(), source.u64()),
-                        source.list(() -> new NodeId(source.u64())));
+                        source.u64(), MessageCodec.id(source), source.list(() -> new NodeId(source.u64())));
             case FRAMES_REQUEST ->
                 new RepairMessage.FramesRequest(
                         source.list(() -> new FrameQuery(source.u64(), source.u64(), source.u32(), source.u32())));

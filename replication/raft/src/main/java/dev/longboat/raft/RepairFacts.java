@@ -7,14 +7,12 @@ import java.util.Optional;
 /// Derives the [RepairState] of a node from the places that record its faults, for as long as it
 /// has one store. Safe for concurrent use.
 final class RepairFacts {
-    private final NodeDirectory directory;
-    private final RepairContext context;
+    private final NodeContext context;
     private final Optional<String> openFailure;
     private volatile boolean hasDamagedTable;
 
     /// @param openFailure why the node's store does not open, if it runs on a stand-in
-    RepairFacts(NodeDirectory directory, RepairContext context, Optional<String> openFailure) {
-        this.directory = directory;
+    RepairFacts(NodeContext context, Optional<String> openFailure) {
         this.context = context;
         this.openFailure = openFailure;
     }
@@ -33,9 +31,9 @@ final class RepairFacts {
                 .with(Fault.DISK_FAILING, context.history().isDiskFailing())
                 .with(Fault.TABLE_DAMAGED, hasDamagedTable)
                 .with(Fault.DIFFERS, context.differs().get())
-                .with(Fault.SET_BACK, directory.isSetBack())
+                .with(Fault.SET_BACK, context.directory().isSetBack())
                 .with(Fault.STAND_IN, openFailure.isPresent())
-                .with(Fault.DIVERGED, directory.hasDiverged());
+                .with(Fault.DIVERGED, context.directory().hasDiverged());
     }
 
     boolean may(Action action) {

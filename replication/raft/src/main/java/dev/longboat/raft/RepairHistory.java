@@ -67,13 +67,8 @@ final class RepairHistory {
         return counts;
     }
 
-    /// Whether the disk keeps failing.
     boolean isDiskFailing() {
         return counts.series() >= SERIES_MAX;
-    }
-
-    private boolean hasBeenQuiet() {
-        return clock.wallMillis() - counts.lastMillis() >= QUIET_MILLIS;
     }
 
     /// Counts values that have got a good copy. They are stored with the repair of their file.
@@ -90,12 +85,9 @@ final class RepairHistory {
     /// Counts one repair, which has mended this much.
     synchronized void addRepair(long files, long stores) {
         Counts old = counts;
-        Counts next = new Counts(
-                old.values(),
-                old.files() + files,
-                old.stores() + stores,
-                hasBeenQuiet() && !isDiskFailing() ? 1 : old.series() + 1,
-                clock.wallMillis());
+        boolean hasBeenQuiet = clock.wallMillis() - old.lastMillis() >= QUIET_MILLIS;
+        long series = hasBeenQuiet && !isDiskFailing() ? 1 : old.series() + 1;
+        Counts next = new Counts(old.values(), old.files() + files, old.stores() + stores, series, clock.wallMillis());
         counts = next;
         if (next.series() == SERIES_MAX) {
             LOGGER.log(
@@ -103,11 +95,8 @@ final class RepairHistory {
                     "this disk has needed " + SERIES_MAX + " repairs, and gets no more: replace it");
         }
         try {
-            SealedText.write(
-                    disk,
-                    NAME,
-                    SealedText.of(FORM.formatted(
-                            next.values(), next.files(), next.stores(), next.series(), next.lastMillis())));
+            String body = FORM.formatted(next.values(), next.files(), next.stores(), next.series(), next.lastMillis());
+            SealedText.write(disk, NAME, SealedText.of(body));
         } catch (IOException e) {
             LOGGER.log(System.Logger.Level.WARNING, "the count of repairs cannot be stored: " + e.getMessage());
         }

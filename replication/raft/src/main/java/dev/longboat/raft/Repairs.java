@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 /// Decides what a node does about damage, for as long as it has one store. Confined to the
@@ -38,7 +37,7 @@ final class Repairs implements Closeable {
     private final Raft raft;
     private final LeaderRole leaderRole;
     private final NodeDirectory directory;
-    private final RepairContext context;
+    private final NodeContext context;
     private final RepairFacts facts;
     private final DamageUpkeep upkeep;
     private final FormerStores formerStores;
@@ -48,6 +47,7 @@ final class Repairs implements Closeable {
     private final LostEntries lostEntries;
     private final FrameRepair frameRepair;
     private final Interval look;
+    private final Interval logSuspicion;
 
     /// For how long writes may wait for a hand-over.
     private final Interval handOver;
@@ -62,30 +62,27 @@ final class Repairs implements Closeable {
     private volatile boolean isLeaderUnsound;
     private volatile boolean hasLeader;
 
-    /// The parts of the node that it works with.
-    record Parts(Replica replica, RaftLog log, Raft raft, LeaderRole leaderRole, NodeDirectory directory) {}
-
-    Repairs(MessageSender sender, Parts parts, RepairContext context, NodeOptions options, RepairFacts facts) {
-        this.sender = sender;
-        this.replica = parts.replica();
+    Repairs(NodeContext context, Replica replica, RaftLog log, Raft raft, LeaderRole leaderRole, RepairFacts facts) {
+        this.sender = context.sender();
+        this.replica = replica;
         this.damage = replica.unwrap(ReplicaDamage.class);
-        this.log = parts.log();
-        this.raft = parts.raft();
-        this.leaderRole = parts.leaderRole();
-        this.directory = parts.directory();
+        this.log = log;
+        this.raft = raft;
+        this.leaderRole = leaderRole;
+        this.directory = context.directory();
         this.context = context;
         this.facts = facts;
-        this.upkeep = new DamageUpkeep(sender, replica, directory, context);
+        this.upkeep = new DamageUpkeep(context, replica);
         this.formerStores = new FormerStores(directory, damage, log, isStandIn());
         this.pieceFetches = List.of(
-                new PieceFetch(sender, replica, formerStores, options.messageBytes(), true),
-                new PieceFetch(sender, replica, formerStores, options.messageBytes(), false));
+                new PieceFetch(context, replica, formerStores, true),
+                new PieceFetch(context, replica, formerStores, false));
         this.unsound = new UnsoundNodes(sender);
-        this.storeRepair = new StoreRepair(
-                sender, replica, log, directory, context, options.store().ballastBytes());
+        this.storeRepair = new StoreRepair(context, replica, log);
         this.lostEntries = new LostEntries(sender, log, raft, directory, isStandIn());
-        this.frameRepair = new FrameRepair(sender, directory, context);
+        this.frameRepair = new FrameRepair(context);
         this.look = new Interval(sender, LOOK_MILLIS);
+        this.logSuspicion = new Interval(sender, MessageSender.PATIENCE_MILLIS);
         this.handOver = new Interval(sender, 2 * MessageSender.SILENCE_MILLIS);
         if (damage.hasGapsInMemory()) {
             raft.standBack();
@@ -140,10 +137,7 @@ final class Repairs implements Closeable {
     private void take(NodeId from, RepairMessage message) throws IOException {
         switch (message) {
             case RepairMessage.PiecesRequest(var question, var queries) ->
-                sender.send(
-                        from,
-                        new RepairMessage.PiecesReply(
-                                question, queries.stream().map(this::find).toList()));
+                sender.send(from, new RepairMessage.PiecesReply(question, find(queries)));
             case RepairMessage.PiecesReply reply -> {
                 for (PieceFetch fetch : pieceFetches) {
                     fetch.take(from, reply);
@@ -158,12 +152,17 @@ final class Repairs implements Closeable {
         }
     }
 
-    private Optional<PieceCopy> find(PieceQuery query) {
-        return damage.exchange().find(query).or(() -> formerStores.find(query));
+    private List<Optional<PieceCopy>> find(List<PieceQuery> queries) {
+        return queries.stream()
+                .map(query -> damage.exchange().find(query).or(() -> formerStores.find(query)))
+                .toList();
     }
 
+    /// Has the newest segments checked, because something in them could not be sent.
     void suspectLog() {
-        upkeep.suspectLog();
+        if (logSuspicion.tryRestart()) {
+            damage.suspectLog();
+        }
     }
 
     /// Does what is due. Nothing may be added to the log in the rest of the step.
@@ -171,7 +170,7 @@ final class Repairs implements Closeable {
     /// @param isFetching whether the node fetches a snapshot anyway
     void step(boolean isFetching) throws IOException {
         for (PieceFetch fetch : pieceFetches) {
-            fetch.step(log.lastMembership().members());
+            fetch.step(log.members());
         }
         if (directory.isMarked()) {
             lostEntries.step(heard);
@@ -209,15 +208,15 @@ final class Repairs implements Closeable {
         facts.noteDamagedTable(!damage.tables().isEmpty());
         boolean isUnsound = state().isUnsound();
         hasLeader = raft.leader().isPresent();
-        isLeaderUnsound = raft.leadsIn(raft.term())
+        isLeaderUnsound = raft.leads()
                 ? !may(Action.LEAD) && !leaderRole.handOverToOneOf(soundSuccessors()) && isUnsound
                 : raft.leader().filter(unsound::contains).isPresent();
-        Members members = log.lastMembership().members();
+        Members members = log.members();
         if (!isUnsound) {
             handOver.restart();
             unsound.noteSoundStore();
             storeRepair.giveUp();
-        } else if (raft.leadsIn(raft.term())) {
+        } else if (raft.leads()) {
             unsound.announce(members, raft.followers().successors().count() + 1 < members.majority());
             storeRepair.giveUp();
         } else {
@@ -231,11 +230,7 @@ final class Repairs implements Closeable {
         if ((damage.hasGapsInMemory() || state().has(Fault.DIFFERS)) && hasLeader) {
             raft.standBack();
         }
-        if (storeRepair
-                .fetch()
-                .map(SnapshotFetch::source)
-                .filter(unsound::contains)
-                .isPresent()) {
+        if (storeRepair.fetch().filter(fetch -> isUnsound(fetch.source())).isPresent()) {
             storeRepair.giveUp();
         }
         Optional<KnownLeader> leader = raft.lead().filter(_ -> !isLeaderUnsound);
@@ -299,10 +294,6 @@ final class Repairs implements Closeable {
     /// Whether a snapshot with this last entry has all that a marked node may have confirmed.
     boolean isSatisfiedBy(EntryId last) {
         return !last.isBefore(needed);
-    }
-
-    Executor apart() {
-        return context.apart();
     }
 
     StoreRepair storeRepair() {

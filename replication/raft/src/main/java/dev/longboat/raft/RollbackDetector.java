@@ -44,7 +44,7 @@ final class RollbackDetector {
         if (term != answer.term()) {
             term = answer.term();
             ofTerm.clear();
-            committed.keySet().retainAll(log.lastMembership().members().all());
+            committed.keySet().retainAll(log.members().all());
             ofTerm.putAll(committed);
         }
         EntryId confirmed = ofTerm.getOrDefault(member, EntryId.NONE);

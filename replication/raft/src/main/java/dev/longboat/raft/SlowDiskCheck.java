@@ -62,10 +62,8 @@ final class SlowDiskCheck {
             slowMillis = 0;
             return;
         }
-        Members members = log.lastMembership().members();
-        List<NodeId> others = members.voters().stream()
-                .filter(voter -> !voter.equals(sender.self()))
-                .toList();
+        Members members = log.members();
+        List<NodeId> others = sender.others(members.voters());
         others.forEach(voter -> sender.send(voter, new Message.SyncTimeRequest()));
         List<NodeId> quicker =
                 others.stream().filter(voter -> isQuicker(voter, usual)).toList();

@@ -11,7 +11,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// The follower's side of snapshot transfer, in place of Raft's InstallSnapshot: it fetches the
@@ -43,23 +42,20 @@ final class SnapshotFetch implements Closeable {
 
     private long checkedMillis;
 
-    private SnapshotFetch(MessageSender sender, NodeId source, Disk disk, Executor apart) {
-        this.sender = sender;
+    /// Makes the directory for the next store, and asks for the first range.
+    SnapshotFetch(NodeContext context, NodeId source) throws IOException {
+        this.sender = context.sender();
         this.source = source;
-        this.disk = disk;
-        this.check = new SnapshotCheck(disk, apart);
-        this.reminder = new Interval(sender, MessageSender.SILENCE_MILLIS);
-        this.timer = new RetransmissionTimer(sender.millis());
-        this.heardMillis = sender.millis();
-    }
-
-    static SnapshotFetch begin(MessageSender sender, NodeId source, Disk disk, Executor apart) throws IOException {
+        this.disk =
+                context.directory().beginNext(sender.cluster(), sender.ports().clock());
         for (String folder : NodeDirectory.FOLDERS) {
             disk.createDirectory(folder);
         }
-        SnapshotFetch snapshotFetch = new SnapshotFetch(sender, source, disk, apart);
-        snapshotFetch.ask();
-        return snapshotFetch;
+        this.check = new SnapshotCheck(disk, context.apart());
+        this.reminder = new Interval(sender, MessageSender.SILENCE_MILLIS);
+        this.timer = new RetransmissionTimer(sender.millis());
+        this.heardMillis = sender.millis();
+        ask();
     }
 
     /// The disk whose root is the directory.

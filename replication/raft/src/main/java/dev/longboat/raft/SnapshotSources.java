@@ -73,20 +73,18 @@ final class SnapshotSources implements AutoCloseable {
     }
 
     private void send(NodeId borrower, PinnedSnapshot snapshot, int place, long offset) {
-        ImageFile file = snapshot.files().get(place);
+        List<ImageFile> files = snapshot.files();
+        ImageFile file = files.get(place);
         ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(rangeBytes, file.bytes() - offset));
         read(snapshot.image(), file, offset, bytes);
         Message.SnapshotRequest wanted = new Message.SnapshotRequest(snapshot.number(), place, offset);
-        long bytesBefore = snapshot.files().stream()
-                .limit(place)
-                .mapToLong(ImageFile::bytes)
-                .sum();
+        long bytesBefore =
+                files.stream().limit(place).mapToLong(ImageFile::bytes).sum();
         stallDetector.note(borrower, StallDetector.Transfer.SNAPSHOT, bytesBefore + offset);
-        long imageBytes = snapshot.files().stream().mapToLong(ImageFile::bytes).sum();
+        long imageBytes = files.stream().mapToLong(ImageFile::bytes).sum();
         sender.send(
                 borrower,
-                new Message.SnapshotReply(
-                        wanted, snapshot.files().size(), imageBytes, file.name(), file.bytes(), bytes.flip()));
+                new Message.SnapshotReply(wanted, files.size(), imageBytes, file.name(), file.bytes(), bytes.flip()));
     }
 
     /// The manifest goes first, because the check of all other files needs it. Tables follow,

@@ -49,7 +49,7 @@ final class StallDetector {
 
     /// Notes how far a node has come with a transfer.
     void note(NodeId node, Transfer transfer, long position) {
-        if (!hasLed || !log.lastMembership().members().voters().contains(node)) {
+        if (!hasLed || !log.isVoter(node)) {
             return;
         }
         Track track = new Track(node, transfer);

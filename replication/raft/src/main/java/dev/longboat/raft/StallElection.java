@@ -96,7 +96,7 @@ final class StallElection {
 
     /// @param refusesWrites whether this node leads, and has given up waiting for a majority
     void step(boolean refusesWrites) {
-        if (raft.leadsIn(raft.term())) {
+        if (raft.leads()) {
             follow(sender.self());
             patience.restart();
             if ((refusesWrites || replica.isPressed()) && !raft.followers().haveAllVotersCaughtUp()) {
@@ -107,7 +107,7 @@ final class StallElection {
         watchProgress();
         if (!isStalled()) {
             supporters.clear();
-        } else if (raft.leader().isPresent() && repairs.may(Action.LEAD) && isVoter()) {
+        } else if (raft.leader().isPresent() && repairs.may(Action.LEAD) && log.isVoter(sender.self())) {
             tellVoters(new Message.RequestVote(raft.term() + 1, log.last(), true, false));
         }
     }
@@ -130,12 +130,8 @@ final class StallElection {
     private void tellVoters(Message message) {
         if (repeat.tryRestart()) {
             supporters.clear();
-            sender.others(log.lastMembership().members().voters()).forEach(voter -> sender.send(voter, message));
+            sender.others(log.members().voters()).forEach(voter -> sender.send(voter, message));
         }
-    }
-
-    private boolean isVoter() {
-        return log.lastMembership().members().voters().contains(sender.self());
     }
 
     /// A node without space would wait for any leader.
@@ -171,7 +167,7 @@ final class StallElection {
         }
         if (vote.term() == raft.term() + 1
                 && supporters.add(voter)
-                && supporters.size() + 1 >= log.lastMembership().members().majority()) {
+                && supporters.size() + 1 >= log.members().majority()) {
             beginAgain();
             raft.handle(present.get(), new Message.TimeoutNow(raft.term(), log.last()));
         }

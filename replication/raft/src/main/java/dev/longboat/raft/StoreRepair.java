@@ -1,7 +1,6 @@
 package dev.longboat.raft;
 
 import dev.longboat.api.StoreException;
-import dev.longboat.disk.Disk;
 import dev.longboat.disk.ExhaustedException;
 import dev.longboat.engine.StoreSeed;
 import dev.longboat.engine.internal.core.ReplicaEntry;
@@ -22,12 +21,9 @@ final class StoreRepair implements Closeable {
     /// How much of the log is copied in one step.
     private static final long STEP_WEIGHT = 8 << 20;
 
-    private final MessageSender sender;
     private final Replica replica;
     private final RaftLog log;
-    private final NodeDirectory directory;
-    private final RepairContext context;
-    private final long reserveBytes;
+    private final NodeContext context;
     private final Interval pause;
     private final Interval failurePause;
     private @Nullable Attempt attempt;
@@ -53,22 +49,12 @@ final class StoreRepair implements Closeable {
 
     private record Target(Replica replica, RaftLog log) {}
 
-    /// @param reserveBytes how much of the disk a snapshot must leave free for new entries
-    StoreRepair(
-            MessageSender sender,
-            Replica replica,
-            RaftLog log,
-            NodeDirectory directory,
-            RepairContext context,
-            long reserveBytes) {
-        this.sender = sender;
+    StoreRepair(NodeContext context, Replica replica, RaftLog log) {
         this.replica = replica;
         this.log = log;
-        this.directory = directory;
         this.context = context;
-        this.reserveBytes = reserveBytes;
-        this.failurePause = new Interval(sender, 4 * MessageSender.PATIENCE_MILLIS);
-        this.pause = new Interval(sender, MessageSender.PATIENCE_MILLIS);
+        this.failurePause = new Interval(context.sender(), 4 * MessageSender.PATIENCE_MILLIS);
+        this.pause = new Interval(context.sender(), MessageSender.PATIENCE_MILLIS);
     }
 
     /// Begins to fetch the store of a node, unless that is under way or has just failed.
@@ -77,10 +63,9 @@ final class StoreRepair implements Closeable {
             return;
         }
         try {
-            Disk next = directory.beginNext(sender.cluster(), sender.ports().clock());
-            attempt = new Attempt(SnapshotFetch.begin(sender, source, next, context.apart()), replica.appliedIndex());
+            attempt = new Attempt(new SnapshotFetch(context, source), replica.appliedIndex());
         } catch (ExhaustedException _) {
-            directory.discardNext();
+            context.directory().discardNext();
             pause.restart();
         }
     }
@@ -94,6 +79,7 @@ final class StoreRepair implements Closeable {
             fetch.hear(source, reply);
             return;
         }
+        long reserveBytes = context.options().store().ballastBytes(); // It stays free for new entries.
         lackingBytes = Math.max(0, reply.imageBytes() - fetch.bytes() + reserveBytes - replica.bytesToSpare());
         try {
             if (lackingBytes == 0) {
@@ -115,7 +101,11 @@ final class StoreRepair implements Closeable {
         if (!now.fetch.persist()) {
             giveUp();
         } else if (now.fetch.hasDamagedTable()) {
-            judgeDamage(now.fetch);
+            // A sender that has this damage too says so soon, and the attempt is then given up.
+            if (now.fetch.isDamageOld()) {
+                context.history().addSpoiltSnapshot();
+                fail("it has a damaged table too");
+            }
         } else if (now.fetch.isWhole()) {
             try {
                 catchUp(now);
@@ -126,18 +116,11 @@ final class StoreRepair implements Closeable {
         }
     }
 
-    /// A sender that has this damage too says so soon, and the attempt is then given up.
-    private void judgeDamage(SnapshotFetch fetch) throws IOException {
-        if (fetch.isDamageOld()) {
-            context.history().addSpoiltSnapshot();
-            fail("it has a damaged table too");
-        }
-    }
-
     private void catchUp(Attempt now) throws IOException {
         if (now.target == null) {
             StoreSeed.adoptStoreId(now.fetch.disk());
-            Replica opened = context.opening().apply(now.fetch.disk());
+            Replica opened = context.openBeside(now.fetch.disk());
+            MessageSender sender = context.sender();
             now.target = new Target(opened, new RaftLog(opened, sender.cluster(), 0, new SyncTimes(sender::millis)));
         }
         Target target = now.target;
@@ -197,9 +180,9 @@ final class StoreRepair implements Closeable {
         return Optional.ofNullable(attempt).map(it -> it.fetch);
     }
 
-    /// Whether the snapshot has the whole log, and can take over once this has been closed.
-    boolean isReady() {
-        return attempt != null && attempt.isReady;
+    /// The snapshot, if it has the whole log, and can take over once this has been closed.
+    Optional<SnapshotFetch> readyFetch() {
+        return attempt != null && attempt.isReady ? Optional.of(attempt.fetch) : Optional.empty();
     }
 
     /// How much more free space the last attempt would have needed. Safe for concurrent use.
@@ -211,7 +194,7 @@ final class StoreRepair implements Closeable {
     void giveUp() throws IOException {
         if (attempt != null) {
             close();
-            directory.discardNext();
+            context.directory().discardNext();
             pause.restart();
         }
     }
