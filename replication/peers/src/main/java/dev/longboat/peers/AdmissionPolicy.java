@@ -45,7 +45,7 @@ final class AdmissionPolicy {
     Due due(KnownPeers knownPeers, List<PeerHello> answering, long nowNanos) {
         List<NodeId> ids = answering.stream().map(PeerHello::id).toList();
         sinceNanos.keySet().retainAll(ids);
-        Members members = knownPeers.committed().orElseThrow().members();
+        Members members = knownPeers.members();
         List<Reform> reforms = new ArrayList<>();
         List<NodeId> impostors = new ArrayList<>();
         for (PeerHello other : answering) {

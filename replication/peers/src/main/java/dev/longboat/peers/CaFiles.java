@@ -99,10 +99,9 @@ record CaFiles(MemberDirectory memberDirectory) {
 
     private boolean isPublished(ClusterCa ca) {
         try {
-            return Authority.find(directory())
-                    .filter(found ->
-                            found.own().chain().equals(ca.published().own().chain()))
-                    .isPresent();
+            Optional<Authority> found = Authority.find(directory());
+            return found.isPresent()
+                    && found.get().own().chain().equals(ca.published().own().chain());
         } catch (IOException | IllegalArgumentException _) {
             return false;
         }

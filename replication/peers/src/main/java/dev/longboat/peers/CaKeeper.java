@@ -9,7 +9,6 @@ import static dev.longboat.proto.v1.RotationStage.ROTATION_TRUSTED;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.longboat.certs.Authority;
 import dev.longboat.certs.Certificates;
-import dev.longboat.disk.Clock;
 import dev.longboat.peers.internal.CaSource;
 import dev.longboat.proto.peers.RotationOrder;
 import dev.longboat.proto.peers.RotationReport;
@@ -18,6 +17,7 @@ import dev.longboat.proto.v1.RotationStage;
 import dev.longboat.proto.v1.ShownCertificate;
 import dev.longboat.raft.Node;
 import java.io.IOException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,10 +31,8 @@ final class CaKeeper implements CaSource {
     private static final int REPORTED_MAX = 180;
 
     private final CaFiles files;
-    private final Clock clock;
-    private final AddressBook book;
+    private final MemberContext context;
     private final PeerTransport transport;
-    private final NodeHealth nodeHealth;
 
     @GuardedBy("this")
     private Optional<Ports> ports = Optional.empty();
@@ -45,12 +43,10 @@ final class CaKeeper implements CaSource {
     @GuardedBy("this")
     private boolean closed;
 
-    CaKeeper(MemberDirectory memberDirectory, AddressBook book, PeerTransport transport, NodeHealth nodeHealth) {
-        this.files = new CaFiles(memberDirectory);
-        this.clock = memberDirectory.clock();
-        this.book = book;
-        this.transport = transport;
-        this.nodeHealth = nodeHealth;
+    CaKeeper(MemberContext context) {
+        this.context = context;
+        this.files = new CaFiles(context.directory());
+        this.transport = context.transport();
     }
 
     /// @throws dev.longboat.calls.RefusedException when the cluster has no TLS
@@ -84,8 +80,10 @@ final class CaKeeper implements CaSource {
     /// @param isSecretProved whether the sender has proved the secret of this node
     /// @throws IOException with the reason why the step is refused or has failed
     synchronized RotationReport answer(RotationOrder order, boolean isSecretProved) throws IOException {
-        Node node =
-                nodeHealth.node().filter(_ -> !closed).orElseThrow(() -> new IOException("it is starting or stopping"));
+        Node node = context.health()
+                .node()
+                .filter(_ -> !closed)
+                .orElseThrow(() -> new IOException("it is starting or stopping"));
         takeEffect();
         if (!order.hasStage()) {
             return report().build();
@@ -118,7 +116,7 @@ final class CaKeeper implements CaSource {
         }
         if (wanted == ROTATION_TRUSTED && ca.stage() == ROTATION_BEGUN) {
             return ca.trust(
-                    order.hasNext() ? CaCodec.decode(order.getNext()) : PeerTls.newAuthority(clock),
+                    order.hasNext() ? CaCodec.decode(order.getNext()) : PeerTls.newAuthority(context.clock()),
                     order.getOutgoingSecretsList());
         }
         if (wanted == ROTATION_ISSUED && ca.stage() == ROTATION_TRUSTED) {
@@ -135,9 +133,9 @@ final class CaKeeper implements CaSource {
 
     @GuardedBy("this")
     private void enter(ClusterCa next) throws IOException {
-        PeerTls tls = PeerTls.of(next, book.knownPeers().self().name(), clock);
+        PeerTls tls = PeerTls.of(next, context.self().name(), context.clock());
         boolean dropsOne = next.trusted().size() < ca().trusted().size();
-        book.update(known -> known.withIssuedTickets(List.of()));
+        context.book().update(known -> known.withIssuedTickets(List.of()));
         files.commit(next);
         isInEffect = false;
         transport.use(tls);
@@ -192,20 +190,19 @@ final class CaKeeper implements CaSource {
             return (transport.secret().isEmpty() ? "it has no" : "it has an old")
                     + " cluster secret: restart it with the new one in --cluster-secret-file";
         }
+        X509Certificate old = ca.current().own().certificate();
         if (ca.stage() == ROTATION_ISSUED
-                && ports.filter(it -> Certificates.isSignedBy(
-                                it.certificate(), ca.current().own().certificate()))
-                        .isPresent()) {
+                && ports.stream().anyMatch(it -> Certificates.isSignedBy(it.certificate(), old))) {
             return "its --tls-cert is from the old CA: replace that file";
         }
-        NodeState state = nodeHealth.state();
+        NodeState state = context.health().state();
         return state.getReady() ? "" : "it is not ready: " + state.getTrouble();
     }
 
     /// Returns what the status of the cluster must mention. Never blocks.
     List<String> warnings() {
         if (transport.hasRetiredSecret()) {
-            return List.of(book.knownPeers().self().name() + " has a cluster secret that has been replaced.");
+            return List.of(context.self().name() + " has a cluster secret that has been replaced.");
         }
         return transport.ca().filter(ClusterCa::isRotating).isPresent()
                 ? List.of("The CA is being replaced: see lbclient cluster rotate-ca.")

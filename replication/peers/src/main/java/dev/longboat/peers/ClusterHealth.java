@@ -3,7 +3,6 @@ package dev.longboat.peers;
 import dev.longboat.peers.internal.NodeFaults;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
-import dev.longboat.raft.Members;
 import dev.longboat.raft.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -29,11 +28,10 @@ final class ClusterHealth {
                 .max(Comparator.comparingLong(NodeState::getTerm)
                         .thenComparing(state -> state.getRole() == NodeState.Role.LEADER));
         long applied = witness.map(NodeState::getAppliedIndex).orElse(0L);
-        List<NodeState> nodes =
-                knownPeers.committed().map(CommittedMembers::members).map(Members::all).orElse(List.of()).stream()
-                        .map(member -> stateOf(member, knownPeers, heard, applied))
-                        .sorted(Comparator.comparing(NodeState::getName))
-                        .toList();
+        List<NodeState> nodes = knownPeers.memberIds().stream()
+                .map(member -> stateOf(member, knownPeers, heard, applied))
+                .sorted(Comparator.comparing(NodeState::getName))
+                .toList();
         ClusterStatus.Builder status = ClusterStatus.newBuilder()
                 .addAllNodes(nodes)
                 .setAnsweredBy(own.getName())
@@ -73,10 +71,9 @@ final class ClusterHealth {
     private static String troubleOf(NodeState node) {
         String own =
                 node.getReady() && node.getStalled() ? node.getName() + " has no room on its disk." : node.getTrouble();
-        return Stream.concat(
-                        DamageRules.faults(node).map(clause -> clause + "."),
-                        Stream.of(own)
-                                .filter(_ -> !own.isEmpty() && !node.getDamage().getSidelined()))
+        boolean tellsOwn = !own.isEmpty() && !node.getDamage().getSidelined();
+        Stream<String> faults = DamageRules.faults(node).map(clause -> clause + ".");
+        return Stream.concat(faults, Stream.of(own).filter(_ -> tellsOwn))
                 .distinct()
                 .collect(Collectors.joining(" "));
     }
@@ -161,9 +158,8 @@ final class ClusterHealth {
 
     private static String degradedOutlook(List<NodeState> nodes, int spare) {
         if (nodes.stream()
-                .anyMatch(node -> NodeFaults.diverged(node)
-                        .or(() -> NodeFaults.formerMember(node))
-                        .isPresent())) {
+                .anyMatch(node -> NodeFaults.diverged(node).isPresent()
+                        || NodeFaults.formerMember(node).isPresent())) {
             return "Acknowledged writes may be missing: docs/damage.md says what to do.";
         }
         if (nodes.stream().anyMatch(DamageRules::dependsOnTheSilent)) {

@@ -12,26 +12,19 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Gets a node its cluster, by a ticket, by the secret or by the plan. Confined to the thread that
 /// runs the [MemberTasks].
-record ClusterJoin(
-        MemberDirectory memberDirectory,
-        AddressBook book,
-        PeerTransport transport,
-        ConnectedPeers connectedPeers,
-        Handshaker handshaker,
-        Seeding seeding) {
+record ClusterJoin(MemberContext context, Handshaker handshaker, Seeding seeding) {
     /// Makes one attempt. A node of the plan may also get its cluster from a hello meanwhile.
     ///
     /// @return what the node waits for, in a sentence; empty when it has a cluster
     /// @throws EntranceException when its ticket is refused
-    Optional<String> step(Entrance entrance) throws IOException {
-        if (book.knownPeers().committed().isPresent()) {
-            return transport.isNewcomer() ? regainAuthority() : Optional.empty();
+    Optional<String> step() throws IOException {
+        if (context.knownPeers().committed().isPresent()) {
+            return context.transport().isNewcomer() ? regainAuthority() : Optional.empty();
         }
-        return switch (entrance) {
+        return switch (context.options().entrance()) {
             case Entrance.Listed listed -> foundOrJoin(listed);
             case Entrance.Invited invited -> claimAtAny(invited);
         };
@@ -39,7 +32,7 @@ record ClusterJoin(
 
     /// Only nodes of its own cluster are connected to a member, so any of them has the right one.
     private Optional<String> regainAuthority() throws IOException {
-        for (ConnectedPeers.ConnectedPeer peer : connectedPeers.all()) {
+        for (ConnectedPeers.ConnectedPeer peer : context.peers().all()) {
             Optional<Welcome> welcome =
                     claimBySecret(peer).filter(it -> !it.getAuthority().isEmpty());
             if (welcome.isPresent() && peer.peerHello().committed().isPresent()) {
@@ -47,33 +40,27 @@ record ClusterJoin(
                 return Optional.empty();
             }
         }
-        return Optional.of(book.knownPeers().self().name()
+        return Optional.of(context.self().name()
                 + " has lost the cluster's certificate authority, and waits for a node that has it.");
     }
 
     private Optional<Welcome> claimBySecret(ConnectedPeers.ConnectedPeer peer) {
-        try {
-            return Optional.of(peer.outbound().ask(claimWith("")))
-                    .filter(Answer::hasWelcome)
-                    .map(Answer::getWelcome);
-        } catch (IOException _) {
-            return Optional.empty(); // Its dialer connects again.
-        }
+        return peer.outbound().tryAsk(claimWith("")).filter(Answer::hasWelcome).map(Answer::getWelcome);
     }
 
     private Optional<String> foundOrJoin(Entrance.Listed listed) throws IOException {
-        if (ClusterBootstrap.foundsAlone(listed, transport.secret().isPresent())) {
+        if (ClusterBootstrap.foundsAlone(listed, context.transport().secret().isPresent())) {
             return found(listed, List.of()); // The start has made sure that no other node runs.
         }
-        if (transport.isNewcomer()) {
+        if (context.transport().isNewcomer()) {
             joinBySecret();
         }
         Optional<String> doubt = handshaker.doubt();
-        List<PeerHello> answering = connectedPeers.peerHellos();
-        if (doubt.isEmpty() && ClusterBootstrap.isDue(book.knownPeers(), answering)) {
+        List<PeerHello> answering = context.peers().peerHellos();
+        if (doubt.isEmpty() && ClusterBootstrap.isDue(context.knownPeers(), answering)) {
             return found(listed, answering);
         }
-        if (book.knownPeers().committed().isPresent()) {
+        if (context.knownPeers().committed().isPresent()) {
             return Optional.empty();
         }
         return Optional.of(listed.name() + " " + reasonToWait(listed.plan(), answering, doubt));
@@ -81,10 +68,10 @@ record ClusterJoin(
 
     /// Returns the rest of a sentence about this node. A refusal comes first, because it lasts.
     private String reasonToWait(Plan plan, List<PeerHello> answering, Optional<String> doubt) {
-        List<Plan.Place> awaited = ClusterBootstrap.awaited(book.knownPeers(), answering);
+        List<Plan.Place> awaited = ClusterBootstrap.awaited(context.knownPeers(), answering);
         for (Plan.Place place : awaited) {
-            Optional<String> refusal = connectedPeers.refusal(place.address());
-            if (transport.isNewcomer() && refusal.isPresent()) {
+            Optional<String> refusal = context.peers().refusal(place.address());
+            if (context.transport().isNewcomer() && refusal.isPresent()) {
                 return "waits for " + place.name() + " at " + place.address() + ": " + refusal.get() + ".";
             }
         }
@@ -122,21 +109,21 @@ record ClusterJoin(
         }
         List<Contact> others =
                 seeding.cofounders(answering.stream().map(PeerHello::contact).toList());
-        Cluster cluster = ClusterBootstrap.newCluster(book.knownPeers().self(), others, memberDirectory.randomness());
-        if (book.knownPeers().isSecure()) {
-            adopt(transport.ca().orElseGet(() -> ClusterCa.of(PeerTls.newAuthority(memberDirectory.clock()))));
+        Cluster cluster = ClusterBootstrap.newCluster(
+                context.self(), others, context.directory().randomness());
+        if (context.knownPeers().isSecure()) {
+            adopt(context.transport().ca().orElseGet(() -> ClusterCa.of(PeerTls.newAuthority(context.clock()))));
         }
-        book.update(known -> known.counting(CommittedMembers.founding(cluster), others));
+        context.book().update(known -> known.counting(CommittedMembers.founding(cluster), others));
         return Optional.empty();
     }
 
     /// Asks a node that has a cluster for its authority, if both have proved the secret.
     private void joinBySecret() throws IOException {
-        for (ConnectedPeers.ConnectedPeer peer : connectedPeers.all()) {
-            if (!peer.peerHello().hasClusterFor(memberDirectory.id())) {
-                continue;
-            }
-            Optional<Welcome> welcome = claimBySecret(peer);
+        for (ConnectedPeers.ConnectedPeer peer : context.peers().all()) {
+            boolean hasCluster =
+                    peer.peerHello().hasClusterFor(context.directory().id());
+            Optional<Welcome> welcome = hasCluster ? claimBySecret(peer) : Optional.empty();
             if (welcome.isPresent()) {
                 enter(welcome.get());
                 return;
@@ -149,7 +136,7 @@ record ClusterJoin(
                 .setClaim(Claim.newBuilder()
                         .setKnowsRotation(true)
                         .setSecret(ByteString.copyFromUtf8(ticketSecret))
-                        .setNode(memberDirectory.id().number()));
+                        .setNode(context.directory().id().number()));
     }
 
     private Optional<String> claimAtAny(Entrance.Invited invited) throws IOException {
@@ -166,12 +153,12 @@ record ClusterJoin(
 
     private Optional<String> claim(Entrance.Invited invited) throws IOException {
         Answer answer;
-        try (OutboundConnection outbound = transport.dial(invited.issuer())) {
+        try (OutboundConnection outbound = context.transport().dial(invited.issuer())) {
             answer = outbound.ask(claimWith(invited.ticket().secret()));
         } catch (EntranceException e) {
             throw e;
         } catch (IOException e) {
-            boolean mayNeedTicket = transport.tls().isEmpty()
+            boolean mayNeedTicket = context.transport().tls().isEmpty()
                     && invited.ticket().isBlank()
                     && !(e instanceof ConnectException || e instanceof UnknownHostException);
             String reason = mayNeedTicket
@@ -185,32 +172,33 @@ record ClusterJoin(
         }
         enter(answer.getWelcome());
         return Optional.of(invited.name() + " waits until the node at " + invited.issuer() + " has a cluster.")
-                .filter(_ -> book.knownPeers().committed().isEmpty());
+                .filter(_ -> context.knownPeers().committed().isEmpty());
     }
 
     private void enter(Welcome welcome) throws IOException {
-        Contact self = book.knownPeers().self();
+        Contact self = context.self();
         PeerHello issuer = Handshaker.read(welcome.getHello());
         if (issuer.committed().isEmpty()) {
             return;
         }
         if (self.id().isFront()
-                && Stream.concat(Stream.of(issuer.contact()), issuer.others().stream())
+                && issuer.contacts().stream()
                         .anyMatch(member -> member.name().equals(self.name())
                                 && !member.id().isFront())) {
             throw new EntranceException(
                     "the cluster has a node named " + self.name() + ": give the front another name");
         }
-        if (book.knownPeers().isSecure()) {
+        if (context.knownPeers().isSecure()) {
             adopt(CaCodec.decode(welcome));
         }
-        book.update(known -> known.with(known.self().stayingLearner(welcome.getStaysLearner()), known.plan())
-                .hearing(issuer));
+        context.book()
+                .update(known -> known.with(known.self().stayingLearner(welcome.getStaysLearner()), known.plan())
+                        .hearing(issuer));
     }
 
     /// The authority is kept before the cluster, so a node that has one can also speak to it.
     private void adopt(ClusterCa ca) throws IOException {
-        new CaFiles(memberDirectory).keep(ca);
-        transport.use(PeerTls.of(ca, book.knownPeers().self().name(), memberDirectory.clock()));
+        new CaFiles(context.directory()).keep(ca);
+        context.transport().use(PeerTls.of(ca, context.self().name(), context.clock()));
     }
 }

@@ -1,6 +1,8 @@
 package dev.longboat.peers;
 
 import dev.longboat.calls.PeerTraffic;
+import dev.longboat.proto.peers.Answer;
+import dev.longboat.proto.peers.Question;
 import dev.longboat.proto.v1.ClusterStatus;
 import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Network;
@@ -10,14 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// The nodes that answer where this node has dialled them. They are the network of its Raft node.
 /// Safe for concurrent use.
 final class ConnectedPeers implements Network {
     private final Map<NodeId, ConnectedPeer> answering = new ConcurrentHashMap<>();
-    private volatile Function<NodeId, String> knownName = NodeId::toString;
+    private final AddressBook book;
 
     /// Why the last hello to an address was refused, for as long as hellos are refused there.
     private final Map<Address, String> refusals = new ConcurrentHashMap<>();
@@ -32,6 +33,11 @@ final class ConnectedPeers implements Network {
     /// @param aheadMillis how far its wall clock is ahead; empty if its answer took too long to
     ///     tell
     record ConnectedPeer(PeerHello peerHello, OutboundConnection outbound, OptionalLong aheadMillis) {}
+
+    /// @param book names the nodes that are not connected
+    ConnectedPeers(AddressBook book) {
+        this.book = book;
+    }
 
     void meet(ConnectedPeer connectedPeer) {
         answering.put(connectedPeer.peerHello().id(), connectedPeer);
@@ -69,6 +75,16 @@ final class ConnectedPeers implements Network {
         return Optional.ofNullable(answering.get(node));
     }
 
+    /// What a node has said of itself last; empty if it does not answer.
+    Optional<NodeState> state(NodeId node) {
+        return find(node).map(peer -> peer.peerHello().state());
+    }
+
+    /// Asks a node, and waits for its answer; empty if there is none.
+    Optional<Answer> ask(NodeId node, Question.Builder question) {
+        return find(node).flatMap(peer -> peer.outbound().tryAsk(question));
+    }
+
     List<ConnectedPeer> all() {
         return List.copyOf(answering.values());
     }
@@ -86,14 +102,11 @@ final class ConnectedPeers implements Network {
         return answering.values().stream().map(ConnectedPeer::peerHello).toList();
     }
 
-    /// Sets what names a node that is not connected.
-    void nameOthersBy(Function<NodeId, String> naming) {
-        knownName = naming;
-    }
-
     @Override
     public String name(NodeId node) {
-        return find(node).map(other -> other.peerHello().name()).orElseGet(() -> knownName.apply(node));
+        return find(node)
+                .map(other -> other.peerHello().name())
+                .orElseGet(() -> book.knownPeers().name(node));
     }
 
     @Override

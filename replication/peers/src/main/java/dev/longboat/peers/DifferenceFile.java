@@ -93,11 +93,9 @@ final class DifferenceFile {
             if (isNews) {
                 LOGGER.log(System.Logger.Level.ERROR, "this node " + found.getDescription());
             }
-            SealedText.write(
-                    disk,
-                    NAME,
-                    SealedText.of(TITLE + "revision " + found.getRevision() + "\noutvoted " + found.getOutvoted() + "\n"
-                            + found.getDescription() + "\n"));
+            String body = TITLE + "revision " + found.getRevision() + "\noutvoted " + found.getOutvoted() + "\n"
+                    + found.getDescription() + "\n";
+            SealedText.write(disk, NAME, SealedText.of(body));
             disk.syncDirectory("");
         } else if (disk.exists(NAME)) {
             disk.delete(NAME);

@@ -13,25 +13,23 @@ import java.util.Optional;
 
 /// Brings messages to the node, and questions to those who answer them. Immutable.
 record Dispatcher(
-        NodeHealth nodeHealth,
-        ConnectedPeers connectedPeers,
+        MemberContext context,
         Handshaker handshaker,
         TicketIssuer ticketIssuer,
-        MembershipAdmin membershipAdmin,
         ReplicaCheck replicaCheck,
         ExitDetector exitDetector,
-        CaKeeper caKeeper,
-        PeerTransport transport)
+        CaKeeper caKeeper)
         implements InboundConnection.Handler {
     @Override
     public void take(NodeId from, byte[] message) {
-        connectedPeers.traffic(from).receivedBytes().add(message.length);
-        nodeHealth.node().ifPresent(node -> node.receive(from, message));
+        context.peers().traffic(from).receivedBytes().add(message.length);
+        context.health().node().ifPresent(node -> node.receive(from, message));
     }
 
     @Override
     public Answer.Builder answer(Question question, InboundConnection from) {
         Answer.Builder answer = Answer.newBuilder();
+        boolean isMember = from.sender().isPresent();
         try {
             return switch (question.getKindCase()) {
                 case HELLO -> {
@@ -43,19 +41,17 @@ record Dispatcher(
                     answer.setProof(SecretHandshake.respond(question.getProof(), from.connection(), secret()));
                 case CLAIM -> answer.setWelcome(welcome(question.getClaim(), from));
                 case CHANGE ->
-                    from.sender().isPresent()
-                            ? answer.setChanged(membershipAdmin.make(question.getChange()))
+                    isMember
+                            ? answer.setChanged(new MembershipAdmin(context).make(question.getChange()))
                             : answer.setRefusal("only a member may ask for a change");
                 case VACUUM ->
-                    from.sender().isPresent()
-                            ? answer.setVacuum(ClusterVacuum.here(nodeHealth, question.getVacuum()))
+                    isMember
+                            ? answer.setVacuum(new ClusterVacuum(context).here(question.getVacuum()))
                             : answer.setRefusal("only a member may ask for a vacuum");
                 case HASH, COMPARED ->
-                    from.sender().isPresent()
-                            ? replicaCheck.answer(question)
-                            : answer.setRefusal("only a member may compare replicas");
+                    isMember ? replicaCheck.answer(question) : answer.setRefusal("only a member may compare replicas");
                 case ROTATION ->
-                    from.sender().isPresent()
+                    isMember
                             ? answer.setRotation(caKeeper.answer(
                                     question.getRotation(), from.connection().isSecretProved()))
                             : answer.setRefusal("only a member may replace the CA");
@@ -71,7 +67,7 @@ record Dispatcher(
     }
 
     private Optional<ClusterSecret> secret() {
-        return transport.secret().filter(_ -> !transport.hasRetiredSecret());
+        return context.transport().secret().filter(_ -> !context.transport().hasRetiredSecret());
     }
 
     /// The hello is made first: if it names a cluster, this node has its authority by then.

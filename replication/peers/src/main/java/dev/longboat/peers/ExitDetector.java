@@ -1,12 +1,10 @@
 package dev.longboat.peers;
 
-import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Tells the node when the process of another one has ended. That needs three signs: the connection
@@ -14,8 +12,7 @@ import java.util.stream.Collectors;
 /// machine shows none of them, and a proxy that restarts in front of its port leaves it its own
 /// connections. Safe for concurrent use.
 final class ExitDetector {
-    private final ConnectedPeers connectedPeers;
-    private final Supplier<Optional<Node>> node;
+    private final MemberContext context;
     private final Set<InboundConnection> inbound = ConcurrentHashMap.newKeySet();
 
     /// A connection to a node has broken. Immutable.
@@ -23,9 +20,8 @@ final class ExitDetector {
     /// @param others the connections to other nodes at that moment
     record Loss(NodeId node, List<ConnectedPeers.ConnectedPeer> others) {}
 
-    ExitDetector(ConnectedPeers connectedPeers, Supplier<Optional<Node>> node) {
-        this.connectedPeers = connectedPeers;
-        this.node = node;
+    ExitDetector(MemberContext context) {
+        this.context = context;
     }
 
     /// Notes a connection over which a hello has been accepted.
@@ -37,7 +33,7 @@ final class ExitDetector {
 
     /// Returns what a dialer remembers when its connection to a node has just broken.
     Loss lossOf(NodeId other) {
-        return new Loss(other, connectedPeers.all());
+        return new Loss(other, context.peers().all());
     }
 
     /// Notes that the port of a lost node has refused a connection.
@@ -47,7 +43,7 @@ final class ExitDetector {
                     .filter(other -> !other.outbound().connection().ended().isDone())
                     .map(other -> other.peerHello().id())
                     .collect(Collectors.toSet());
-            node.get().ifPresent(open -> open.noteGone(loss.node(), inTouch));
+            context.health().node().ifPresent(open -> open.noteGone(loss.node(), inTouch));
         }
     }
 }

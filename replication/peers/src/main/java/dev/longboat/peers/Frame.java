@@ -23,21 +23,14 @@ record Frame(Kind kind, byte[] body) {
         QUESTION(2, 64 << 10),
         ANSWER(3, 64 << 10);
 
-        private final int code;
-        private final int bytesMax;
+        final int code;
+
+        /// The length of the longest body.
+        final int bytesMax;
 
         Kind(int code, int bytesMax) {
             this.code = code;
             this.bytesMax = bytesMax;
-        }
-
-        int code() {
-            return code;
-        }
-
-        /// The length of the longest body.
-        int bytesMax() {
-            return bytesMax;
         }
     }
 }

@@ -44,7 +44,7 @@ final class FrameReader {
 
     private static Frame begin(int length, byte code, Set<Frame.Kind> welcome) throws ProtocolException {
         for (Frame.Kind kind : welcome) {
-            if (kind.code() == code && length >= 0 && length <= kind.bytesMax()) {
+            if (kind.code == code && length >= 0 && length <= kind.bytesMax) {
                 return new Frame(kind, new byte[length]);
             }
         }

@@ -1,6 +1,5 @@
 package dev.longboat.peers;
 
-import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.shared.Features;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.proto.peers.Hello;
@@ -22,12 +21,9 @@ final class Handshaker {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.peers.Greeter");
     private static final long ACCEPTED_PEER_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    private final AddressBook book;
-    private final NodeHealth nodeHealth;
+    private final MemberContext context;
     private final DuplicateGuard duplicateGuard;
-    private final DuplicateShutdown duplicateShutdown;
-    private final Clock clock;
-    private final OwnOptions ownOptions;
+    private final boolean hasSeedSource;
     private final Map<NodeId, AcceptedPeer> acceptedPeers = new ConcurrentHashMap<>();
     private final ClusterSigns signs;
     private final long begunNanos;
@@ -38,43 +34,31 @@ final class Handshaker {
     /// The last list of peers of which the log was told that it cannot be replaced.
     private final AtomicReference<Optional<KnownPeers>> outdated = new AtomicReference<>(Optional.empty());
 
-    /// What the hellos of this node tell of its options, as in [PeerHello].
-    record OwnOptions(int leasesHeldMax, boolean hasSeedSource) {}
-
     /// A node that is no member, and when it was heard last.
     private record AcceptedPeer(Contact contact, long heardNanos) {}
 
-    Handshaker(
-            AddressBook book,
-            NodeHealth nodeHealth,
-            DuplicateGuard duplicateGuard,
-            DuplicateShutdown duplicateShutdown,
-            Clock clock,
-            OwnOptions ownOptions) {
-        this.book = book;
-        this.nodeHealth = nodeHealth;
-        this.duplicateGuard = duplicateGuard;
-        this.duplicateShutdown = duplicateShutdown;
-        this.clock = clock;
-        this.ownOptions = ownOptions;
-        this.signs = new ClusterSigns(clock);
-        this.begunNanos = clock.monotonicNanos();
+    Handshaker(MemberContext context, boolean hasSeedSource) {
+        this.context = context;
+        this.duplicateGuard = context.duplicateGuard();
+        this.hasSeedSource = hasSeedSource;
+        this.signs = new ClusterSigns(context.clock());
+        this.begunNanos = context.clock().monotonicNanos();
     }
 
     Hello.Builder hello() {
-        KnownPeers knownPeers = book.knownPeers();
+        KnownPeers knownPeers = context.knownPeers();
         return Hello.newBuilder()
                 .setContact(knownPeers.self().text())
                 .setPlan(knownPeers.plan().map(Plan::toString).orElse(""))
                 .setCensus(knownPeers.committed().map(CommittedMembers::text).orElse(""))
                 .addAllOthers(knownPeers.others().stream().map(Contact::text).toList())
-                .setState(nodeHealth.state())
+                .setState(context.health().state())
                 .setApplying(isApplying(knownPeers))
-                .setLeasesHeldMax(ownOptions.leasesHeldMax())
-                .setHasSeedSource(ownOptions.hasSeedSource())
+                .setLeasesHeldMax(context.options().node().store().leasesHeldMax())
+                .setHasSeedSource(hasSeedSource)
                 .setFeatures(Features.SUPPORTED.bits())
                 .setProcess(duplicateGuard.process())
-                .setWallMillis(clock.wallMillis());
+                .setWallMillis(context.clock().wallMillis());
     }
 
     /// A node without a cluster wants to be a member of a new one, unless there may be one already.
@@ -82,7 +66,7 @@ final class Handshaker {
         if (knownPeers.committed().isEmpty()) {
             return doubt().isEmpty();
         }
-        return nodeHealth.node().isPresent()
+        return context.health().node().isPresent()
                 && !knownPeers.isDismissed()
                 && !knownPeers.isMember(knownPeers.self().id());
     }
@@ -93,7 +77,7 @@ final class Handshaker {
     /// @throws IOException with the reason why it is refused
     Hello.Builder answer(Hello hello, InboundConnection from) throws IOException {
         Optional<NodeId> node = hear(hello, from.connection()).map(PeerHello::id);
-        boolean isGone = node.filter(book.knownPeers().gone()::contains).isPresent();
+        boolean isGone = node.filter(context.knownPeers().gone()::contains).isPresent();
         from.greet(node.filter(_ -> !isGone));
         return hello().setDismissed(isGone);
     }
@@ -108,12 +92,12 @@ final class Handshaker {
             throw new IOException(peerHello.name() + " has not shown a certificate for that name");
         }
         checkIdentity(peerHello, hello.getProcess());
-        Optional<String> objection = book.knownPeers().objection(peerHello, connection.isSecretProved());
+        Optional<String> objection = context.knownPeers().objection(peerHello, connection.isSecretProved());
         if (objection.isPresent()) {
             if (peerHello.committed().isPresent()) {
                 signs.noteNode(peerHello.name() + " at " + peerHello.contact().address() + " has one");
                 if (isOfAnotherCluster(peerHello)) {
-                    nodeHealth.formerMembers().noteNode(peerHello.contact());
+                    context.health().formerMembers().noteNode(peerHello.contact());
                 }
             }
             throw new IOException(objection.get());
@@ -122,9 +106,9 @@ final class Handshaker {
             return Optional.empty();
         }
         noteFeatures(peerHello, new Features(hello.getFeatures()));
-        if (book.knownPeers().committed().isEmpty()) {
+        if (context.knownPeers().committed().isEmpty()) {
             if (peerHello.committed().isPresent()
-                    && !peerHello.hasClusterFor(book.knownPeers().self().id())) {
+                    && !peerHello.hasClusterFor(context.self().id())) {
                 signs.noteNode(peerHello.name() + " at " + peerHello.contact().address()
                         + " has one, and joins that only when it has a leader. If most disks are lost, stop all"
                         + " nodes, this one too, and use lbserver recover");
@@ -139,13 +123,15 @@ final class Handshaker {
         }
         KnownPeers knownPeers = learn(withoutDoubtfulMoves(peerHello), hello.getDismissed());
         if (peerHello.committed().isPresent() && !knownPeers.isMember(peerHello.id())) {
-            acceptedPeers.put(peerHello.id(), new AcceptedPeer(peerHello.contact(), clock.monotonicNanos()));
+            acceptedPeers.put(
+                    peerHello.id(),
+                    new AcceptedPeer(peerHello.contact(), context.clock().monotonicNanos()));
         }
         return Optional.of(peerHello);
     }
 
     private boolean isOfAnotherCluster(PeerHello other) {
-        Optional<Cluster> own = book.knownPeers().cluster();
+        Optional<Cluster> own = context.knownPeers().cluster();
         return own.isPresent() && !own.equals(other.committed().map(CommittedMembers::cluster));
     }
 
@@ -153,7 +139,7 @@ final class Handshaker {
     ///
     /// @throws IOException if the other one could not read the store
     private void noteFeatures(PeerHello other, Features announced) throws IOException {
-        Optional<Node> node = nodeHealth.node();
+        Optional<Node> node = context.health().node();
         if (node.isPresent()) {
             node.get().noteFeatures(other.id(), announced);
             if (!announced.containsAll(node.get().featuresInUse())) {
@@ -165,11 +151,11 @@ final class Handshaker {
 
     /// Checks this node's own part in a hello: it must not be a duplicate, nor speak to itself.
     private void checkIdentity(PeerHello other, long process) throws IOException {
-        Optional<String> excluded = duplicateShutdown.reason();
+        Optional<String> excluded = context.duplicateShutdown().reason();
         if (excluded.isPresent()) {
             throw new IOException(excluded.get());
         }
-        Contact self = book.knownPeers().self();
+        Contact self = context.self();
         if (process == duplicateGuard.process()) {
             throw new IOException(self.name() + " has reached itself at another address than " + self.address());
         }
@@ -179,7 +165,7 @@ final class Handshaker {
     }
 
     private boolean isWhoItSays(PeerHello other, long process) throws DuplicateGuard.Refusal {
-        KnownPeers knownPeers = book.knownPeers();
+        KnownPeers knownPeers = context.knownPeers();
         Optional<Contact> known = knownContact(other.id(), knownPeers);
         return known.isEmpty()
                 || other.committed().isEmpty()
@@ -188,7 +174,7 @@ final class Handshaker {
 
     /// Returns a hello without the contacts of third nodes that the guard does not believe.
     private PeerHello withoutDoubtfulMoves(PeerHello other) {
-        KnownPeers knownPeers = book.knownPeers();
+        KnownPeers knownPeers = context.knownPeers();
         return other.withOthers(other.others().stream()
                 .filter(reported -> knownContact(reported.id(), knownPeers)
                         .map(known -> duplicateGuard.believes(reported, known, knownPeers))
@@ -206,19 +192,18 @@ final class Handshaker {
     Answer greet(OutboundConnection outbound) throws IOException {
         Answer answer = outbound.ask(Question.newBuilder().setHello(hello()));
         if (answer.getDuplicate()) {
-            duplicateShutdown.note(answer.getRefusal());
+            context.duplicateShutdown().note(answer.getRefusal());
         }
         return answer;
     }
 
     /// Makes sure that this node has moved, and is not a copy of one that still runs. The others
     /// check that too, but there may be none.
-    void checkFormerAddress(PeerTransport transport) {
-        book.formerAddress().ifPresent(former -> {
-            try (OutboundConnection outbound = transport.dial(former)) {
+    void checkFormerAddress() {
+        context.book().formerAddress().ifPresent(former -> {
+            try (OutboundConnection outbound = context.transport().dial(former)) {
                 if (greet(outbound).getRefusal().endsWith(KnownPeers.SAME_NODE)) {
-                    duplicateShutdown.note(
-                            DuplicateGuard.explain(book.knownPeers().self(), former));
+                    context.duplicateShutdown().note(DuplicateGuard.explain(context.self(), former));
                 }
             } catch (IOException _) {
                 // The address is silent, as after a move.
@@ -230,14 +215,15 @@ final class Handshaker {
     /// that it cannot write: the next hello tells them again, and a majority may need this node.
     private KnownPeers learn(PeerHello peerHello, boolean isDismissed) throws IOException {
         try {
-            return book.update(known -> isDismissed
-                    ? known.hearing(peerHello).dismissing(known.self().id())
-                    : known.hearing(peerHello));
+            return context.book()
+                    .update(known -> isDismissed
+                            ? known.hearing(peerHello).dismissing(known.self().id())
+                            : known.hearing(peerHello));
         } catch (IOException e) {
             if (isDismissed) {
-                book.noteDismissal();
+                context.book().noteDismissal();
             }
-            KnownPeers known = book.knownPeers();
+            KnownPeers known = context.knownPeers();
             if (known.committed().isEmpty()) {
                 throw e;
             }
@@ -265,7 +251,7 @@ final class Handshaker {
     /// Says why there may be a cluster already, as the rest of a sentence about this node; empty if
     /// nothing speaks for it. Nodes that came by a ticket are in no list, but they keep calling.
     Optional<String> doubt() {
-        long now = clock.monotonicNanos();
+        long now = context.clock().monotonicNanos();
         if (now - begunNanos < TimeUnit.MILLISECONDS.toNanos(ClusterBootstrap.LISTENING_MILLIS)) {
             return Optional.of("makes sure that there is no cluster yet");
         }
@@ -284,8 +270,8 @@ final class Handshaker {
 
     /// Returns the nodes that have been heard lately, were no members then, and are not gone.
     List<Contact> acceptedPeers() {
-        long now = clock.monotonicNanos();
-        List<NodeId> gone = book.knownPeers().gone();
+        long now = context.clock().monotonicNanos();
+        List<NodeId> gone = context.knownPeers().gone();
         acceptedPeers
                 .values()
                 .removeIf(acceptedPeer -> now - acceptedPeer.heardNanos() > ACCEPTED_PEER_NANOS

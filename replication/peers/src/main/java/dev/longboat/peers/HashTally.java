@@ -51,14 +51,13 @@ record HashTally(KnownPeers knownPeers, long revision, Map<NodeId, NodeHash> has
                             .toList()
                     : majority;
 
+            String remark =
+                    majority.isEmpty() ? "no majority tells which is right" : "this is not repaired: replace that node";
             outcome.getDifferenceBuilder()
                     .setRevision(revision)
                     .setOutvoted(!majority.isEmpty())
-                    .setDescription(
-                            "differs from " + Phrases.listed(names(others.stream())) + " at revision " + revision
-                                    + (majority.isEmpty()
-                                            ? " (no majority tells which is right)"
-                                            : " (this is not repaired: replace that node)"));
+                    .setDescription("differs from " + Phrases.listed(names(others.stream())) + " at revision "
+                            + revision + " (" + remark + ")");
         }
         return Optional.of(outcome.build()).filter(_ -> state(node) != NodeHash.State.NOT_COMPARED);
     }
@@ -74,12 +73,10 @@ record HashTally(KnownPeers knownPeers, long revision, Map<NodeId, NodeHash> has
     }
 
     private CompareReplicasResponse.Builder response(Function<NodeId, NodeHash.Builder> row) {
-        return CompareReplicasResponse.newBuilder()
-                .setRevision(revision)
-                .addAllNodes(members()
-                        .map(node ->
-                                row.apply(node).setName(knownPeers.name(node)).build())
-                        .toList());
+        CompareReplicasResponse.Builder response =
+                CompareReplicasResponse.newBuilder().setRevision(revision);
+        members().forEach(node -> response.addNodes(row.apply(node).setName(knownPeers.name(node))));
+        return response;
     }
 
     private NodeHash.Builder judged(NodeId node) {
@@ -120,7 +117,7 @@ record HashTally(KnownPeers knownPeers, long revision, Map<NodeId, NodeHash> has
 
     /// Returns the voters with the same hash, if they are a majority of all voters.
     private List<NodeId> majority() {
-        Members all = knownPeers.committed().orElseThrow().members();
+        Members all = knownPeers.members();
         return hashed().filter(all.voters()::contains).collect(Collectors.groupingBy(this::hash)).values().stream()
                 .filter(same -> same.size() >= all.majority())
                 .findAny()

@@ -1,6 +1,7 @@
 package dev.longboat.peers;
 
 import dev.longboat.raft.Cluster;
+import dev.longboat.raft.Members;
 import dev.longboat.raft.NodeId;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,6 +46,21 @@ record KnownPeers(
         return committed.map(CommittedMembers::cluster);
     }
 
+    /// The committed members of a node that has a cluster.
+    Members members() {
+        return committed.orElseThrow().members();
+    }
+
+    /// The ids of all committed members; none until the node has a cluster.
+    List<NodeId> memberIds() {
+        return committed.isPresent() ? members().all() : List.of();
+    }
+
+    /// The committed voters; none until the node has a cluster.
+    List<NodeId> voters() {
+        return committed.isPresent() ? members().voters() : List.of();
+    }
+
     boolean isMember(NodeId node) {
         return committed.filter(known -> known.has(node)).isPresent();
     }
@@ -65,10 +81,8 @@ record KnownPeers(
         return contact(node).map(Contact::name).orElseGet(node::toString);
     }
 
-    /// Returns the member with this name or id.
     Optional<NodeId> member(String nameOrId) {
-        return committed.stream()
-                .flatMap(known -> known.members().all().stream())
+        return memberIds().stream()
                 .filter(node -> name(node).equals(nameOrId) || node.toString().equals(nameOrId))
                 .findFirst();
     }
@@ -102,10 +116,8 @@ record KnownPeers(
 
     /// Takes in what another node has said. A node without a cluster adopts that of the other.
     KnownPeers hearing(PeerHello other) {
-        List<Contact> contacts = Stream.concat(Stream.of(other.contact()), other.others().stream())
-                .toList();
         return other.committed()
-                .map(theirs -> counting(theirs, contacts))
+                .map(theirs -> counting(theirs, other.contacts()))
                 .orElse(this)
                 .spendingTickets(other.id());
     }
@@ -138,14 +150,9 @@ record KnownPeers(
         Stream.concat(others.stream(), contacts.stream())
                 .filter(contact -> newer.has(contact.id()) && !contact.id().equals(self.id()))
                 .forEach(contact -> known.merge(contact.id(), contact, Contact::orNewer));
+        List<NodeId> allGone = Stream.concat(gone.stream(), left).toList();
         return new KnownPeers(
-                self,
-                isSecure,
-                plan,
-                Optional.of(newer),
-                List.copyOf(known.values()),
-                Stream.concat(gone.stream(), left).toList(),
-                issuedTickets);
+                self, isSecure, plan, Optional.of(newer), List.copyOf(known.values()), allGone, issuedTickets);
     }
 
     KnownPeers dismissing(NodeId node) {

@@ -1,6 +1,7 @@
 package dev.longboat.peers;
 
 import dev.longboat.api.SpaceStatistics;
+import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeStatus;
@@ -17,9 +18,7 @@ import java.util.function.Predicate;
 final class LeaderTasks {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.peers.Steward");
 
-    private final MemberDirectory memberDirectory;
-    private final AddressBook book;
-    private final ConnectedPeers connectedPeers;
+    private final MemberContext context;
     private final DiskSpaceCheck diskSpaceCheck;
 
     /// For how many leases the other members had room when they were heard last.
@@ -28,27 +27,22 @@ final class LeaderTasks {
     /// What this node has seen since it has begun to lead.
     private AdmissionPolicy admissionPolicy = new AdmissionPolicy();
 
-    LeaderTasks(
-            MemberDirectory memberDirectory,
-            AddressBook book,
-            ConnectedPeers connectedPeers,
-            DiskSpaceCheck diskSpaceCheck) {
-        this.memberDirectory = memberDirectory;
-        this.book = book;
-        this.connectedPeers = connectedPeers;
-        this.diskSpaceCheck = diskSpaceCheck;
+    LeaderTasks(MemberContext context) {
+        this.context = context;
+        this.diskSpaceCheck =
+                new DiskSpaceCheck(context.options().node().store().ballastBytes());
     }
 
     /// Makes at most one reform, and waits for it.
     void step(Node node) throws IOException {
         NodeStatus status = node.status();
-        KnownPeers knownPeers = book.knownPeers();
+        KnownPeers knownPeers = context.knownPeers();
         node.noteOthersLeasesHeldMax(leasesOfTheSmallest(knownPeers));
-        boolean isCurrent = knownPeers.committed().orElseThrow().members().equals(status.members());
+        boolean isCurrent = knownPeers.members().equals(status.members());
         boolean leads = status.role() == NodeStatus.Role.LEADING;
         boolean staysFull = diskSpaceCheck.staysFull(
                 leads && node.store().statistics().space().alarm() == SpaceStatistics.Alarm.DISK_FULL,
-                memberDirectory.clock().monotonicNanos());
+                context.clock().monotonicNanos());
         if (!leads) {
             admissionPolicy = new AdmissionPolicy();
             return;
@@ -56,11 +50,11 @@ final class LeaderTasks {
         if (!isCurrent) {
             return;
         }
-        List<PeerHello> answering = connectedPeers.peerHellos();
-        AdmissionPolicy.Due due = admissionPolicy.due(
-                knownPeers, answering, memberDirectory.clock().monotonicNanos());
+        List<PeerHello> answering = context.peers().peerHellos();
+        AdmissionPolicy.Due due =
+                admissionPolicy.due(knownPeers, answering, context.clock().monotonicNanos());
         for (NodeId impostor : due.impostors()) {
-            book.update(known -> known.dismissing(impostor));
+            context.book().update(known -> known.dismissing(impostor));
             LOGGER.log(
                     System.Logger.Level.WARNING,
                     "rejected a second node named " + name(impostor, knownPeers, answering));
@@ -80,12 +74,9 @@ final class LeaderTasks {
     private void handOverForDisk(Node node, NodeStatus status, Map<NodeId, Long> free) throws IOException {
         Map<NodeId, Long> ahead = aheadMillis(node);
         Predicate<NodeId> hasGoodClock = other -> ClockSkewCheck.isNear(ahead.getOrDefault(other, Long.MAX_VALUE));
+        long ownBytes = context.directory().disk().usableBytes();
         diskSpaceCheck
-                .successor(
-                        memberDirectory.disk().usableBytes(),
-                        free,
-                        status.members().majority(),
-                        hasGoodClock)
+                .successor(ownBytes, free, status.members().majority(), hasGoodClock)
                 .ifPresent(other -> handOver(node, other, "this machine's disk is full"));
     }
 
@@ -97,14 +88,11 @@ final class LeaderTasks {
     }
 
     private boolean hasSlowDisk(NodeId other) {
-        return connectedPeers
-                .find(other)
-                .filter(peer -> peer.peerHello().state().getSlowDisk())
-                .isPresent();
+        return context.peers().state(other).filter(NodeState::getSlowDisk).isPresent();
     }
 
     private void handOver(Node node, NodeId successor, String reason) {
-        if (isMade(node, new Reform.HandOver(successor), book.knownPeers().name(successor))) {
+        if (isMade(node, new Reform.HandOver(successor), context.knownPeers().name(successor))) {
             LOGGER.log(System.Logger.Level.WARNING, "leadership is transferred because " + reason);
         }
     }
@@ -122,7 +110,7 @@ final class LeaderTasks {
 
     /// Fronts do not count, or anybody who started a small one would stop all grants.
     private int leasesOfTheSmallest(KnownPeers knownPeers) {
-        connectedPeers.peerHellos().forEach(other -> leasesHeldMax.put(other.id(), other.leasesHeldMax()));
+        context.peers().peerHellos().forEach(other -> leasesHeldMax.put(other.id(), other.leasesHeldMax()));
         leasesHeldMax.keySet().removeIf(other -> other.isFront() || !knownPeers.isMember(other));
         return leasesHeldMax.values().stream().reduce(Integer.MAX_VALUE, Math::min);
     }
@@ -138,7 +126,7 @@ final class LeaderTasks {
     private Map<NodeId, Long> aheadMillis(Node node) {
         Map<NodeId, Long> ahead = new HashMap<>(Map.of(node.id(), 0L));
         for (NodeId voter : node.status().members().voters()) {
-            connectedPeers
+            context.peers()
                     .find(voter)
                     .filter(other -> other.peerHello().state().getReady())
                     .ifPresent(other -> other.aheadMillis().ifPresent(by -> ahead.put(voter, by)));

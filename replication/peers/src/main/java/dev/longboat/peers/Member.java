@@ -52,17 +52,11 @@ public final class Member implements Membership, Closeable {
     private static final System.Logger LOGGER = System.getLogger(Member.class.getName());
     private static final long ROUND_MILLIS = 100;
 
-    private final MemberDirectory memberDirectory;
-    private final MemberOptions options;
-    private final boolean hasSecret;
-    private final PeersDriver driver;
-    private final AddressBook book;
-    private final ConnectedPeers connectedPeers = new ConnectedPeers();
+    private final MemberContext context;
     private final NodeHealth nodeHealth;
-    private final DuplicateShutdown duplicateShutdown;
     private final PeerDialers dialers;
     private final TicketIssuer ticketIssuer;
-    private final MembershipAdmin membershipAdmin;
+    private final MemberTasks memberTasks;
     private final ReplicaCheck replicaCheck;
     private final CaKeeper caKeeper;
     private final CompletableFuture<Node> node = new CompletableFuture<>();
@@ -71,73 +65,32 @@ public final class Member implements Membership, Closeable {
     private volatile boolean isClosing;
 
     private Member(
-            MemberDirectory memberDirectory,
+            MemberDirectory directory,
             MemberOptions options,
             PeersDriver driver,
             PeerTransport transport,
             AddressBook book,
             Optional<SeedSource> seed) {
-        this.memberDirectory = memberDirectory;
-        this.options = options;
-        this.hasSecret = transport.secret().isPresent();
-        this.driver = driver;
-        this.book = book;
-        this.ticketIssuer = new TicketIssuer(book, transport, memberDirectory.clock(), memberDirectory.randomness());
-        this.duplicateShutdown = new DuplicateShutdown(memberDirectory.disk());
-        DuplicateGuard duplicateGuard = new DuplicateGuard(
-                memberDirectory.clock(), memberDirectory.randomness().nextLong() | 1);
-        this.nodeHealth = new NodeHealth(
-                book,
-                connectedPeers,
-                ticketIssuer,
-                duplicateGuard,
-                new DifferenceFile(memberDirectory.disk()),
-                new FormerMembers(memberDirectory.clock()),
-                options.version());
-        Handshaker handshaker = new Handshaker(
-                book,
-                nodeHealth,
-                duplicateGuard,
-                duplicateShutdown,
-                memberDirectory.clock(),
-                new Handshaker.OwnOptions(options.node().store().leasesHeldMax(), Seeding.isGiven(seed)));
-        ExitDetector exitDetector = new ExitDetector(connectedPeers, nodeHealth::node);
-        this.dialers = new PeerDialers(
-                address -> new PeerDialer(
-                        address,
-                        transport,
-                        handshaker,
-                        connectedPeers,
-                        duplicateGuard,
-                        exitDetector,
-                        memberDirectory.clock()),
-                driver);
-        this.membershipAdmin = new MembershipAdmin(book, nodeHealth, connectedPeers, driver);
-        this.replicaCheck = new ReplicaCheck(memberDirectory, book, nodeHealth, connectedPeers, driver);
-        this.caKeeper = new CaKeeper(memberDirectory, book, transport, nodeHealth);
+        ConnectedPeers peers = new ConnectedPeers(book);
+        DuplicateGuard guard =
+                new DuplicateGuard(directory.clock(), directory.randomness().nextLong() | 1);
+        DuplicateShutdown shutdown = new DuplicateShutdown(directory.disk());
+        this.ticketIssuer = new TicketIssuer(book, transport, directory.clock(), directory.randomness());
+        this.nodeHealth = new NodeHealth(directory, book, peers, ticketIssuer, guard, options.version());
+        this.context =
+                new MemberContext(directory, options, driver, transport, book, peers, nodeHealth, guard, shutdown);
+        Handshaker handshaker = new Handshaker(context, Seeding.isGiven(seed));
+        ExitDetector exitDetector = new ExitDetector(context);
+        this.dialers = new PeerDialers(address -> new PeerDialer(context, address, handshaker, exitDetector), driver);
+        this.replicaCheck = new ReplicaCheck(context);
+        this.caKeeper = new CaKeeper(context);
         nodeHealth.warnsOfCa(caKeeper::warnings);
         transport.onDistrust(handshaker::noteDistrust);
         transport.onRejection(nodeHealth::noteRejection);
-        transport.serve(new Dispatcher(
-                nodeHealth,
-                connectedPeers,
-                handshaker,
-                ticketIssuer,
-                membershipAdmin,
-                replicaCheck,
-                exitDetector,
-                caKeeper,
-                transport));
-        MemberTasks memberTasks = new MemberTasks(memberDirectory, book, transport, handshaker, nodeHealth, dialers);
-        ClusterJoin clusterJoin = new ClusterJoin(
-                memberDirectory,
-                book,
-                transport,
-                connectedPeers,
-                handshaker,
-                new Seeding(seed, memberDirectory, nodeHealth, driver));
-        this.stewarding =
-                CompletableFuture.runAsync(() -> run(handshaker, transport, memberTasks, clusterJoin), driver);
+        transport.serve(new Dispatcher(context, handshaker, ticketIssuer, replicaCheck, exitDetector, caKeeper));
+        this.memberTasks = new MemberTasks(context, handshaker, dialers);
+        ClusterJoin clusterJoin = new ClusterJoin(context, handshaker, new Seeding(context, seed));
+        this.stewarding = CompletableFuture.runAsync(() -> run(handshaker, clusterJoin), driver);
     }
 
     /// Opens the directory of a node, or makes a new node in an empty one, and listens for the
@@ -188,21 +141,21 @@ public final class Member implements Membership, Closeable {
     }
 
     /// The thread that runs the [MemberTasks].
-    private void run(Handshaker handshaker, PeerTransport transport, MemberTasks memberTasks, ClusterJoin clusterJoin) {
-        StatusLog statusLog = new StatusLog(memberDirectory.clock());
+    private void run(Handshaker handshaker, ClusterJoin clusterJoin) {
+        StatusLog statusLog = new StatusLog(context.clock());
         try {
-            handshaker.checkFormerAddress(transport);
+            handshaker.checkFormerAddress();
             do {
-                duplicateShutdown.check();
-                memberTasks.step(options.entrance());
-                Optional<String> wait = clusterJoin.step(options.entrance());
+                context.duplicateShutdown().check();
+                memberTasks.step();
+                Optional<String> wait = clusterJoin.step();
                 if (wait.isEmpty()) {
-                    serve(openNode(memberTasks), memberTasks, statusLog);
+                    serve(openNode(), statusLog);
                     return;
                 }
                 nodeHealth.waits(wait.get());
                 statusLog.note(wait.get());
-            } while (driver.pause(ROUND_MILLIS));
+            } while (context.driver().pause(ROUND_MILLIS));
             node.cancel(false);
         } catch (IOException | RuntimeException | Error e) {
             dialers.close();
@@ -219,16 +172,15 @@ public final class Member implements Membership, Closeable {
         }
     }
 
-    private Node openNode(MemberTasks memberTasks) throws IOException {
-        memberTasks.step(options.entrance());
-        connectedPeers.nameOthersBy(other -> book.knownPeers().name(other));
-        NodePorts ports = new NodePorts(
-                memberDirectory.disk(), memberDirectory.clock(), memberDirectory.randomness(), connectedPeers);
-        CommittedMembers known = book.knownPeers().committed().orElseThrow();
-        Node opened = known.members().voters().equals(List.of(memberDirectory.id()))
-                ? Node.open(known.cluster(), ports, options.node())
-                : Node.openOrRepair(known.cluster(), ports, options.node());
-        if (memberDirectory.wasRepaired().get()) {
+    private Node openNode() throws IOException {
+        memberTasks.step();
+        MemberDirectory directory = context.directory();
+        NodePorts ports = new NodePorts(directory.disk(), directory.clock(), directory.randomness(), context.peers());
+        CommittedMembers known = context.knownPeers().committed().orElseThrow();
+        Node opened = known.members().voters().equals(List.of(directory.id()))
+                ? Node.open(known.cluster(), ports, context.options().node())
+                : Node.openOrRepair(known.cluster(), ports, context.options().node());
+        if (directory.wasRepaired().get()) {
             opened.noteFileRepaired();
         }
         nodeHealth.opened(opened);
@@ -236,17 +188,13 @@ public final class Member implements Membership, Closeable {
         return opened;
     }
 
-    private void serve(Node opened, MemberTasks memberTasks, StatusLog statusLog) throws EntranceException {
-        LeaderTasks leaderTasks = new LeaderTasks(
-                memberDirectory,
-                book,
-                connectedPeers,
-                new DiskSpaceCheck(options.node().store().ballastBytes()));
+    private void serve(Node opened, StatusLog statusLog) throws EntranceException {
+        LeaderTasks leaderTasks = new LeaderTasks(context);
         ScrubFollowUp scrubFollowUp = new ScrubFollowUp(replicaCheck);
         do {
-            duplicateShutdown.check();
+            context.duplicateShutdown().check();
             try {
-                memberTasks.step(options.entrance());
+                memberTasks.step();
                 leaderTasks.step(opened);
                 if (scrubFollowUp.step(opened)) {
                     memberTasks.repairFiles(opened, caKeeper);
@@ -255,7 +203,7 @@ public final class Member implements Membership, Closeable {
             } catch (IOException e) {
                 statusLog.note("What is known of the other nodes cannot be kept: " + e.getMessage());
             }
-        } while (driver.pause(ROUND_MILLIS));
+        } while (context.driver().pause(ROUND_MILLIS));
     }
 
     /// Returns a future that completes when the node has a cluster and is open. It belongs to the
@@ -277,7 +225,7 @@ public final class Member implements Membership, Closeable {
 
     /// Where the other nodes reach this one.
     public Address address() {
-        return book.knownPeers().self().address();
+        return context.self().address();
     }
 
     /// Tells the other nodes where clients reach this one.
@@ -299,11 +247,8 @@ public final class Member implements Membership, Closeable {
 
     /// Whether this node is the only member. It then leads without help, and has all data.
     public boolean isOnlyMember() {
-        KnownPeers knownPeers = book.knownPeers();
-        return knownPeers
-                        .committed()
-                        .map(committed -> committed.members().all())
-                        .equals(Optional.of(List.of(knownPeers.self().id())))
+        KnownPeers knownPeers = context.knownPeers();
+        return knownPeers.memberIds().equals(List.of(knownPeers.self().id()))
                 // Peers that were just rebuilt know only the founders.
                 && nodeHealth.node().stream()
                         .allMatch(open -> open.status().members().all().size() == 1);
@@ -313,16 +258,16 @@ public final class Member implements Membership, Closeable {
     /// commands that start them. With a secret they need none.
     public List<String> invitePlanned() throws IOException {
         List<String> commands = new ArrayList<>();
-        if (options.entrance() instanceof Entrance.Listed listed
+        if (context.options().entrance() instanceof Entrance.Listed listed
                 && listed.isSecure()
-                && !hasSecret
+                && context.transport().secret().isEmpty()
                 && isOnlyMember()
                 // After a repair it may not know its members yet.
-                && !memberDirectory.wasRepaired().get()
+                && !context.directory().wasRepaired().get()
                 && !ticketIssuer.isSuspended()) {
             for (Plan.Place place : listed.plan().beside(listed.name())) {
-                commands.add(options.joinCommand()
-                        .apply(ticketIssuer.issue(place.name(), Optional.of(place.address()), false)));
+                Entrance.Invited invited = ticketIssuer.issue(place.name(), Optional.of(place.address()), false);
+                commands.add(context.options().joinCommand().apply(invited));
             }
         }
         return commands;
@@ -330,7 +275,7 @@ public final class Member implements Membership, Closeable {
 
     @Override
     public Map<String, PeerTraffic> traffic() {
-        return connectedPeers.traffic();
+        return context.peers().traffic();
     }
 
     @Override
@@ -343,12 +288,12 @@ public final class Member implements Membership, Closeable {
         return dialers.greetAll()
                 .thenCompose(
                         answers -> judge(answers.stream().map(PeerHello::state).toList()))
-                .thenApply(connectedPeers::withLastEtcdUrls);
+                .thenApply(context.peers()::withLastEtcdUrls);
     }
 
     /// If too few voters answer but a leader does, a read shows whether that one has a majority.
     private CompletableFuture<ClusterStatus> judge(List<NodeState> answers) {
-        ClusterStatus seen = ClusterHealth.of(book.knownPeers(), here(), answers, false);
+        ClusterStatus seen = ClusterHealth.of(context.knownPeers(), here(), answers, false);
         Optional<Node> open = nodeHealth.node();
         if (seen.getHealth() != ClusterStatus.Health.DOWN
                 || open.isEmpty()
@@ -360,16 +305,17 @@ public final class Member implements Membership, Closeable {
                 .handle((_, failure) -> failure == null)
                 .completeOnTimeout(false, PeerDialers.ANSWER_MILLIS, TimeUnit.MILLISECONDS)
                 .thenApplyAsync(
-                        isConfirmed -> ClusterHealth.of(book.knownPeers(), here(), answers, isConfirmed), driver);
+                        isConfirmed -> ClusterHealth.of(context.knownPeers(), here(), answers, isConfirmed),
+                        context.driver());
     }
 
     @Override
     public CompletableFuture<ClusterChanged> change(ClusterChange change) {
         CompletableFuture<ClusterChanged> changed = new CompletableFuture<>();
-        driver.execute(() -> {
+        context.driver().execute(() -> {
             try {
-                if (book.knownPeers().isDismissed()) {
-                    throw MembershipAdmin.refusal(book.knownPeers().self().name() + " is no member: ask another node");
+                if (context.knownPeers().isDismissed()) {
+                    throw MembershipAdmin.refusal(context.self().name() + " is no member: ask another node");
                 }
                 changed.complete(change.hasAdd() ? invite(change.getAdd(), change.getAsLearner()) : reform(change));
             } catch (RuntimeException e) {
@@ -381,7 +327,7 @@ public final class Member implements Membership, Closeable {
 
     @Override
     public CompletableFuture<List<NodeVacuum>> vacuum(long id) {
-        return new ClusterVacuum(book, nodeHealth, connectedPeers, driver).askAll(id);
+        return new ClusterVacuum(context).askAll(id);
     }
 
     @Override
@@ -391,14 +337,12 @@ public final class Member implements Membership, Closeable {
 
     @Override
     public CompletableFuture<RotateCaResponse> rotateCa(RotateCaRequest request) {
-        return node.thenApplyAsync(
-                open -> new RotationRound(open, book.knownPeers(), caKeeper, connectedPeers, driver).run(request),
-                driver);
+        return node.thenApplyAsync(open -> new RotationRound(context, open, caKeeper).run(request), context.driver());
     }
 
     /// Returns the CA for the ports of `lbserver`; empty without TLS. It is internal.
     public Optional<CaSource> caSource() {
-        return book.knownPeers().isSecure() ? Optional.of(caKeeper) : Optional.empty();
+        return context.knownPeers().isSecure() ? Optional.of(caKeeper) : Optional.empty();
     }
 
     /// Returns what the health checks of `lbserver` need. It is internal.
@@ -410,7 +354,8 @@ public final class Member implements Membership, Closeable {
     /// is refused.
     private ClusterChanged reform(ClusterChange change) {
         String name = change.getRemove();
-        Optional<String> withdrawn = book.knownPeers().member(name).isEmpty() ? withdraw(name, "") : Optional.empty();
+        Optional<String> withdrawn =
+                context.knownPeers().member(name).isEmpty() ? withdraw(name, "") : Optional.empty();
         if (withdrawn.isPresent()) {
             return ClusterChanged.newBuilder()
                     .setMessage(withdrawn.get())
@@ -419,7 +364,7 @@ public final class Member implements Membership, Closeable {
         }
         ClusterChanged changed;
         try {
-            changed = withKeyWarning(change, membershipAdmin.ask(change));
+            changed = withKeyWarning(change, new MembershipAdmin(context).ask(change));
         } catch (RefusedException e) {
             throw withdrawDespite(e, name);
         } catch (NotLeadingException e) {
@@ -433,7 +378,7 @@ public final class Member implements Membership, Closeable {
     }
 
     private ClusterChanged withKeyWarning(ClusterChange change, ClusterChanged changed) {
-        if (!change.hasRemove() || !book.knownPeers().isSecure()) {
+        if (!change.hasRemove() || !context.knownPeers().isSecure()) {
             return changed;
         }
         String warning = caKeeper.ca().isRotating()
@@ -461,19 +406,17 @@ public final class Member implements Membership, Closeable {
     }
 
     private ClusterChanged invite(String name, boolean staysLearner) {
-        KnownPeers knownPeers = book.knownPeers();
+        KnownPeers knownPeers = context.knownPeers();
         Optional<NodeId> namesake = knownPeers.member(name);
-        if (namesake.filter(node -> node.equals(memberDirectory.id())
-                        || connectedPeers.find(node).isPresent())
-                .isPresent()) {
-            throw MembershipAdmin.refusal(name + " is a member already, and answers");
-        }
-        boolean isFull = namesake.isEmpty()
-                && knownPeers.committed().orElseThrow().members().voters().size() == Members.VOTERS_MAX;
+        boolean answers = namesake.isPresent()
+                && (namesake.get().equals(context.directory().id())
+                        || context.peers().find(namesake.get()).isPresent());
+        MembershipAdmin.require(!answers, name + " is a member already, and answers");
+        boolean isFull = namesake.isEmpty() && knownPeers.members().voters().size() == Members.VOTERS_MAX;
         try {
+            Entrance.Invited invited = ticketIssuer.issue(name, Optional.empty(), staysLearner);
             return ClusterChanged.newBuilder()
-                    .setJoinCommand(
-                            options.joinCommand().apply(ticketIssuer.issue(name, Optional.empty(), staysLearner)))
+                    .setJoinCommand(context.options().joinCommand().apply(invited))
                     .setMessage(name + " is invited" + (staysLearner || isFull ? " as a learner" : "")
                             + (namesake.isPresent() ? ", and will replace the member of that name" : "")
                             + ". The ticket is good once, for " + TicketIssuer.LIFE.toHours() + " hours.")
@@ -498,11 +441,11 @@ public final class Member implements Membership, Closeable {
         nodeHealth.stopping();
         nodeHealth.node().ifPresent(Node::close);
         dialers.close();
-        driver.close();
+        context.driver().close();
         stewarding.join();
         nodeHealth.node().ifPresent(Node::close); // It may have been opened meanwhile.
         caKeeper.close();
-        book.close();
-        memberDirectory.close();
+        context.book().close();
+        context.directory().close();
     }
 }

@@ -10,7 +10,6 @@ import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The first steps of a start: it checks the entrance against what the directory remembers, and
 /// takes the address. If the node is to found its cluster alone, it makes sure that there is none
@@ -202,12 +201,8 @@ final class MemberStartup {
         if (given.isPresent()) {
             return listener.listenAt(given.get());
         }
-        List<Address> members = Stream.concat(
-                        joinedAt().stream(),
-                        settled.stream()
-                                .flatMap(known -> known.others().stream())
-                                .map(Contact::address))
-                .toList();
+        List<Address> members = new ArrayList<>(joinedAt());
+        settled.ifPresent(known -> known.others().forEach(other -> members.add(other.address())));
         return listener.listenAnywhere(settled.map(known -> known.self().address()), entrance.isFront(), members);
     }
 

@@ -1,12 +1,12 @@
 package dev.longboat.peers;
 
 import dev.longboat.proto.v1.NodeState;
+import dev.longboat.raft.Cluster;
 import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeStatus;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -15,52 +15,38 @@ import java.util.stream.Stream;
 final class MemberTasks {
     private static final System.Logger LOGGER = System.getLogger(MemberTasks.class.getName());
 
-    private final MemberDirectory memberDirectory;
-    private final AddressBook book;
-    private final PeerTransport transport;
+    private final MemberContext context;
     private final Handshaker handshaker;
-    private final NodeHealth nodeHealth;
     private final PeerDialers dialers;
 
     /// What the other nodes were last told at once.
     private List<?> announced = List.of();
 
-    MemberTasks(
-            MemberDirectory memberDirectory,
-            AddressBook book,
-            PeerTransport transport,
-            Handshaker handshaker,
-            NodeHealth nodeHealth,
-            PeerDialers dialers) {
-        this.memberDirectory = memberDirectory;
-        this.book = book;
-        this.transport = transport;
+    MemberTasks(MemberContext context, Handshaker handshaker, PeerDialers dialers) {
+        this.context = context;
         this.handshaker = handshaker;
-        this.nodeHealth = nodeHealth;
         this.dialers = dialers;
     }
 
     /// What needs no writing comes first, because it must go on while the file of peers cannot be
     /// written.
-    void step(Entrance entrance) throws IOException {
-        transport.renew(book.knownPeers().self().name(), memberDirectory.clock());
-        nodeHealth.measure(memberDirectory.disk());
+    void step() throws IOException {
+        context.transport().renew(context.self().name(), context.clock());
+        context.health().measure(context.directory().disk());
         List<Contact> acceptedPeers = handshaker.acceptedPeers();
-        dialers.keep(addresses(book.knownPeers(), acceptedPeers, entrance));
-        Optional<NodeStatus> status = nodeHealth.node().map(Node::status);
-        if (status.isPresent()) {
-            CommittedMembers own = new CommittedMembers(
-                    book.knownPeers().cluster().orElseThrow(),
-                    status.get().appliedIndex(),
-                    status.get().members());
-            book.update(known -> known.counting(own, acceptedPeers));
+        dialers.keep(addresses(context.knownPeers(), acceptedPeers));
+        NodeStatus status = context.health().node().map(Node::status).orElse(null);
+        if (status != null) {
+            Cluster cluster = context.knownPeers().cluster().orElseThrow();
+            CommittedMembers own = new CommittedMembers(cluster, status.appliedIndex(), status.members());
+            context.book().update(known -> known.counting(own, acceptedPeers));
         }
         announce();
     }
 
     /// Writes `PEERS` and the authority anew from memory, if they are damaged or missing.
     void repairFiles(Node node, CaKeeper caKeeper) throws IOException {
-        if (book.repair()) {
+        if (context.book().repair()) {
             noteRepair(node, PeersFile.NAME);
         }
         if (caKeeper.repair()) {
@@ -75,8 +61,8 @@ final class MemberTasks {
 
     /// Says hello early when there is news.
     private void announce() {
-        NodeState state = nodeHealth.state();
-        List<?> news = List.of(book.knownPeers(), state.getRole(), state.getReady());
+        NodeState state = context.health().state();
+        List<?> news = List.of(context.knownPeers(), state.getRole(), state.getReady());
         if (!news.equals(announced)) {
             announced = news;
             var _ = dialers.greetAll();
@@ -86,13 +72,12 @@ final class MemberTasks {
     /// Returns where other nodes are expected. An address of the plan counts until a cluster is
     /// known, and then while a member has that name, since all of them may have moved. A node that
     /// has lost all contacts calls where it did at first.
-    private static Set<Address> addresses(KnownPeers knownPeers, List<Contact> acceptedPeers, Entrance entrance) {
+    private Set<Address> addresses(KnownPeers knownPeers, List<Contact> acceptedPeers) {
         Set<Address> addresses = new HashSet<>();
         boolean hasLostContacts = knownPeers.others().isEmpty()
-                && knownPeers.committed().stream()
-                        .flatMap(committed -> committed.members().all().stream())
+                && knownPeers.memberIds().stream()
                         .anyMatch(member -> knownPeers.contact(member).isEmpty());
-        if (hasLostContacts && entrance instanceof Entrance.Invited invited) {
+        if (hasLostContacts && context.options().entrance() instanceof Entrance.Invited invited) {
             addresses.addAll(invited.members());
         }
         Stream.concat(knownPeers.others().stream(), acceptedPeers.stream())

@@ -13,7 +13,6 @@ import dev.longboat.raft.Node;
 import dev.longboat.raft.NodeId;
 import dev.longboat.raft.NodeStatus;
 import dev.longboat.raft.Reform;
-import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -24,7 +23,7 @@ import java.util.stream.Collectors;
 /// Makes the membership changes and leadership transfers that operators ask for, at the leader. The
 /// methods wait, and throw a [RefusedException] or a [NotLeadingException]. Safe for concurrent
 /// use.
-record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers connectedPeers, PeersDriver driver) {
+record MembershipAdmin(MemberContext context) {
     private static final Pattern ID = Pattern.compile("\\b[0-9a-f]{16}\\b");
     private static final long LOOK_MILLIS = 50;
 
@@ -35,15 +34,22 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
         return new RefusedException(Failure.of(ErrorReason.CLUSTER_REFUSED, reason));
     }
 
+    /// Throws the [#refusal] with this reason unless a condition holds.
+    static void require(boolean holds, String reason) {
+        if (!holds) {
+            throw refusal(reason);
+        }
+    }
+
     /// Has the leader make a change, whichever node that is or becomes.
     ClusterChanged ask(ClusterChange change) {
         for (int look = 1; ; look++) {
             try {
-                Node node = nodeHealth.node().orElseThrow(NotLeadingException::before);
+                Node node = context.health().node().orElseThrow(NotLeadingException::before);
                 NodeId leader = leader(node).orElseThrow(NotLeadingException::before);
                 return leader.equals(node.id()) ? make(change) : forward(change, leader);
             } catch (NotLeadingException e) {
-                if (e.perhapsDone() || look == LOOKS || !driver.pause(LOOK_MILLIS)) {
+                if (e.perhapsDone() || look == LOOKS || !context.driver().pause(LOOK_MILLIS)) {
                     throw e;
                 }
             }
@@ -53,7 +59,7 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     /// A node without room to record a new term learns of its leader only from the hellos.
     private Optional<NodeId> leader(Node node) {
         NodeStatus status = node.status();
-        return connectedPeers.peerHellos().stream()
+        return context.peers().peerHellos().stream()
                 .filter(other -> other.state().getRole() == NodeState.Role.LEADER)
                 .filter(other -> other.state().getTerm() > status.term())
                 .max(Comparator.comparingLong(other -> other.state().getTerm()))
@@ -62,33 +68,25 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     }
 
     private ClusterChanged forward(ClusterChange change, NodeId leader) {
-        OutboundConnection outbound = connectedPeers
-                .find(leader)
-                .orElseThrow(NotLeadingException::before)
-                .outbound();
-        try {
-            Answer answer = outbound.ask(Question.newBuilder().setChange(change));
-            if (answer.hasPerhapsChanged()) {
-                throw answer.getPerhapsChanged() ? NotLeadingException.meanwhile() : NotLeadingException.before();
-            }
-            if (!answer.hasChanged()) {
-                throw refusal(answer.getRefusal());
-            }
-            return answer.getChanged();
-        } catch (IOException _) {
-            throw NotLeadingException.meanwhile();
+        ConnectedPeers.ConnectedPeer peer = context.peers().find(leader).orElseThrow(NotLeadingException::before);
+        Answer answer = peer.outbound()
+                .tryAsk(Question.newBuilder().setChange(change))
+                .orElseThrow(NotLeadingException::meanwhile);
+        if (answer.hasPerhapsChanged()) {
+            throw answer.getPerhapsChanged() ? NotLeadingException.meanwhile() : NotLeadingException.before();
         }
+        require(answer.hasChanged(), answer.getRefusal());
+        return answer.getChanged();
     }
 
     /// Makes a change if this node leads.
     ClusterChanged make(ClusterChange change) {
-        Node node = nodeHealth.node().filter(MembershipAdmin::leads).orElseThrow(NotLeadingException::before);
+        Node node = context.health().node().filter(MembershipAdmin::leads).orElseThrow(NotLeadingException::before);
         String message = switch (change.getChangeCase()) {
             case PROMOTE -> promote(node, member(change.getPromote()));
             case REMOVE -> remove(node, member(change.getRemove()));
             case TRANSFER ->
-                transferUnlessFull(
-                        node, change.getTransfer().isEmpty() ? successor(node) : member(change.getTransfer()));
+                transfer(node, change.getTransfer().isEmpty() ? successor(node) : member(change.getTransfer()));
             case ADD, CHANGE_NOT_SET -> throw refusal("the request names no change that a leader makes");
         };
         return ClusterChanged.newBuilder()
@@ -98,9 +96,7 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     }
 
     private String promote(Node node, NodeId learner) {
-        if (node.status().members().voters().contains(learner)) {
-            throw refusal(name(learner) + " has a vote already");
-        }
+        require(!node.status().members().voters().contains(learner), name(learner) + " has a vote already");
         requireRoom(learner);
         refuseIf(learner, state -> !DamageRules.mayBePromoted(state), "gets no vote yet");
         reform(node, new Reform.Promote(learner));
@@ -116,12 +112,9 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
         List<NodeId> rest = node.status().members().voters().stream()
                 .filter(voter -> !voter.equals(member))
                 .toList();
-        if (rest.isEmpty()) {
-            throw refusal(name + " is the only voter");
-        }
-        if (rest.stream().filter(voter -> answers(node, voter)).count() <= rest.size() / 2) {
-            throw refusal("without " + name + ", no majority would answer");
-        }
+        require(!rest.isEmpty(), name + " is the only voter");
+        long answering = rest.stream().filter(voter -> answers(node, voter)).count();
+        require(answering > rest.size() / 2, "without " + name + ", no majority would answer");
         requireNoLastCopy(member, answers(node, member));
         if (!member.equals(node.id())) {
             reform(node, new Reform.Remove(member));
@@ -137,7 +130,7 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     /// The member may have the last good copy of what another one lacks.
     private void requireNoLastCopy(NodeId member, boolean answers) {
         Predicate<NodeState> depends = answers ? DamageRules::dependsOnOthers : DamageRules::dependsOnTheSilent;
-        List<String> damaged = book.knownPeers().committed().orElseThrow().members().all().stream()
+        List<String> damaged = context.knownPeers().members().all().stream()
                 .filter(other -> !other.equals(member) && !other.isFront())
                 .filter(other -> state(other).filter(depends).isPresent())
                 .map(this::name)
@@ -159,35 +152,27 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     }
 
     private Optional<NodeState> state(NodeId member) {
-        return member.equals(book.knownPeers().self().id())
-                ? Optional.of(nodeHealth.state())
-                : connectedPeers.find(member).map(other -> other.peerHello().state());
+        return member.equals(context.self().id())
+                ? Optional.of(context.health().state())
+                : context.peers().state(member);
     }
 
     /// A leader that takes puts does not give way to one that would refuse them.
-    private String transferUnlessFull(Node node, NodeId successor) {
-        boolean isFull = connectedPeers
-                .find(successor)
-                .filter(other -> other.peerHello().state().getFull())
-                .isPresent();
+    private String transfer(Node node, NodeId successor) {
+        boolean isFull =
+                context.peers().state(successor).filter(NodeState::getFull).isPresent();
         if (isFull && node.status().room() == NodeStatus.Room.ENOUGH) {
             throw refusal(name(successor) + " has no room on its disk or in its quota, and would refuse puts");
         }
-        return transfer(node, successor);
-    }
-
-    private String transfer(Node node, NodeId successor) {
         if (successor.equals(node.id())) {
             return name(successor) + " leads already.";
         }
         refuseIf(successor, state -> state.getDifference().getOutvoted(), "cannot lead");
-        if (!nodeHealth.state().getDamage().getFailsCalls()) {
+        if (!context.health().state().getDamage().getFailsCalls()) {
             refuseIf(successor, state -> state.getDamage().getFailsCalls(), "cannot lead");
         }
         NodeId elected = handOver(node, successor);
-        if (!elected.equals(successor)) {
-            throw refusal(name(elected) + " has been elected instead of " + name(successor));
-        }
+        require(elected.equals(successor), name(elected) + " has been elected instead of " + name(successor));
         return name(successor) + " leads now.";
     }
 
@@ -201,16 +186,12 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
                 throw e;
             }
         }
-        return awaitOtherLeader(node);
-    }
-
-    private NodeId awaitOtherLeader(Node node) {
         for (int look = 0; look < LOOKS; look++) {
             Optional<NodeId> leader = leader(node).filter(other -> !other.equals(node.id()));
             if (leader.isPresent()) {
                 return leader.get();
             }
-            if (!driver.pause(LOOK_MILLIS)) {
+            if (!context.driver().pause(LOOK_MILLIS)) {
                 break;
             }
         }
@@ -220,13 +201,8 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     /// The leader's node hears nothing from one that has no room to record its term, and so could
     /// not name the cause.
     private void requireRoom(NodeId member) {
-        PeerHello peerHello = connectedPeers
-                .find(member)
-                .orElseThrow(() -> refusal(name(member) + " does not answer"))
-                .peerHello();
-        if (peerHello.state().getStalled()) {
-            throw refusal(name(member) + " has no room on its disk");
-        }
+        NodeState state = context.peers().state(member).orElseThrow(() -> refusal(name(member) + " does not answer"));
+        require(!state.getStalled(), name(member) + " has no room on its disk");
     }
 
     private NodeId successor(Node node) {
@@ -241,14 +217,14 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     /// This leaves out the node itself.
     private List<PeerHello> readyVotersWithRoom(Node node) {
         List<NodeId> voters = node.status().members().voters();
-        return connectedPeers.peerHellos().stream()
+        return context.peers().peerHellos().stream()
                 .filter(other -> voters.contains(other.id()))
                 .filter(other -> other.state().getReady() && !other.state().getStalled())
                 .toList();
     }
 
     private boolean answers(Node node, NodeId other) {
-        return other.equals(node.id()) || connectedPeers.find(other).isPresent();
+        return other.equals(node.id()) || context.peers().find(other).isPresent();
     }
 
     private void reform(Node node, Reform reform) {
@@ -266,9 +242,9 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     }
 
     private NodeId member(String nameOrId) {
-        KnownPeers knownPeers = book.knownPeers();
+        KnownPeers knownPeers = context.knownPeers();
         return knownPeers.member(nameOrId).orElseThrow(() -> {
-            List<String> names = knownPeers.committed().orElseThrow().members().all().stream()
+            List<String> names = knownPeers.members().all().stream()
                     .map(knownPeers::name)
                     .sorted()
                     .toList();
@@ -277,6 +253,6 @@ record MembershipAdmin(AddressBook book, NodeHealth nodeHealth, ConnectedPeers c
     }
 
     private String name(NodeId node) {
-        return book.knownPeers().name(node);
+        return context.knownPeers().name(node);
     }
 }

@@ -43,19 +43,18 @@ final class NodeHealth implements HealthExchange {
     private volatile List<ReportedCondition> conditions = List.of();
 
     NodeHealth(
+            MemberDirectory directory,
             AddressBook book,
             ConnectedPeers connectedPeers,
             TicketIssuer ticketIssuer,
             DuplicateGuard duplicateGuard,
-            DifferenceFile differenceFile,
-            FormerMembers formerMembers,
             String version) {
         this.book = book;
         this.connectedPeers = connectedPeers;
         this.ticketIssuer = ticketIssuer;
         this.duplicateGuard = duplicateGuard;
-        this.differenceFile = differenceFile;
-        this.formerMembers = formerMembers;
+        this.differenceFile = new DifferenceFile(directory.disk());
+        this.formerMembers = new FormerMembers(directory.clock());
         this.version = version;
     }
 
@@ -135,23 +134,19 @@ final class NodeHealth implements HealthExchange {
 
     /// Returns what is known of a node without asking it.
     static NodeState.Builder known(NodeId id, KnownPeers knownPeers) {
+        Optional<Address> address = knownPeers.contact(id).map(Contact::address);
         return NodeState.newBuilder()
                 .setId(id.toString())
                 .setName(knownPeers.name(id))
-                .setPeerAddress(knownPeers
-                        .contact(id)
-                        .map(contact -> contact.address().toString())
-                        .orElse(""))
-                .setVoter(knownPeers
-                        .committed()
-                        .filter(committed -> committed.members().voters().contains(id))
-                        .isPresent())
+                .setPeerAddress(address.map(Address::toString).orElse(""))
+                .setVoter(knownPeers.voters().contains(id))
                 .setFreeBytes(-1);
     }
 
     NodeState state() {
         KnownPeers knownPeers = book.knownPeers();
-        NodeState.Builder state = known(knownPeers.self().id(), knownPeers)
+        NodeId self = knownPeers.self().id();
+        NodeState.Builder state = known(self, knownPeers)
                 .setClientAddress(clientAddress)
                 .setEtcdUrl(etcdUrl)
                 .addAllConditions(conditions)
@@ -162,33 +157,28 @@ final class NodeHealth implements HealthExchange {
                 .addAllWarnings(caWarnings.get())
                 .addAllInvited(ticketIssuer.invited());
         differenceFile.difference().ifPresent(state::setDifference);
-        Optional<Node> open = node;
-        if (open.isEmpty()) {
+        Node open = node.orElse(null);
+        if (open == null) {
             return state.setRole(NodeState.Role.OUTSIDER)
                     .setTrouble(waiting.orElse(state.getName() + " is starting."))
                     .build();
         }
-        open.get().writeRefusal().ifPresent(reason -> state.addWarnings(NodeFaults.REFUSES_WRITES + reason + "."));
-        open.get()
-                .slowSync()
+        open.writeRefusal().ifPresent(reason -> state.addWarnings(NodeFaults.REFUSES_WRITES + reason + "."));
+        open.slowSync()
                 .ifPresent(sync -> state.setSlowDisk(true)
                         .addWarnings("The disk of " + state.getName() + " is slow: a sync takes " + sync.toMillis()
                                 + " ms."));
-        if (knownPeers
-                .cluster()
-                .orElseThrow()
-                .founders()
-                .contains(knownPeers.self().id())) {
+        if (knownPeers.cluster().orElseThrow().founders().contains(self)) {
             formerMembers.warning(state.getName()).ifPresent(state::addWarnings);
         }
-        NodeStatus status = open.get().status();
-        DamageReport report = open.get().damage();
+        NodeStatus status = open.status();
+        DamageReport report = open.damage();
         Optional<String> trouble = trouble(knownPeers, status).or(() -> closedDoors(status));
-        if (open.get().hasDiverged()) {
+        if (open.hasDiverged()) {
             state.setDifference(NodeFaults.DIVERGENCE);
             trouble = Optional.of(NodeFaults.DIVERGENCE.getDescription());
         }
-        boolean servesKeys = open.get().servesKeys();
+        boolean servesKeys = open.servesKeys();
         NodeDamage damage = DamageRules.of(report, servesKeys, connectedPeers.peerHellos(), trouble.isEmpty());
         if (damage.getSidelined()) { // Anybody may read the trouble, so it names neither files nor keys.
             trouble = Optional.of((servesKeys ? "has a damaged store" : "differs from the majority")
@@ -206,7 +196,7 @@ final class NodeHealth implements HealthExchange {
                 .setLeaderId(status.leader().map(NodeId::toString).orElse(""))
                 .setAppliedIndex(status.appliedIndex())
                 .setTakesWriteIds(true)
-                .setRevision(open.get().store().revision())
+                .setRevision(open.store().revision())
                 .build();
     }
 
@@ -261,8 +251,8 @@ final class NodeHealth implements HealthExchange {
             return Optional.empty();
         }
         long lag = status.leader()
-                .flatMap(connectedPeers::find)
-                .map(leader -> leader.peerHello().state().getAppliedIndex() - status.appliedIndex())
+                .flatMap(connectedPeers::state)
+                .map(leader -> leader.getAppliedIndex() - status.appliedIndex())
                 .orElse(0L);
         if (lag > 0 && status.room() == NodeStatus.Room.NOT_FOR_ENTRIES) {
             return Optional.of(shortage(0));
@@ -313,8 +303,7 @@ final class NodeHealth implements HealthExchange {
     /// Returns the end of a sentence that names the voters who do not answer, or says why this node
     /// is turned away where one of them should be.
     private String silence(KnownPeers knownPeers) {
-        List<NodeId> silent = knownPeers.committed().stream()
-                .flatMap(committed -> committed.members().voters().stream())
+        List<NodeId> silent = knownPeers.voters().stream()
                 .filter(voter -> !voter.equals(knownPeers.self().id())
                         && connectedPeers.find(voter).isEmpty())
                 .toList();

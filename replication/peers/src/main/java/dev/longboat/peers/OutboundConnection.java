@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +53,15 @@ final class OutboundConnection implements PeerConnection.End, AutoCloseable {
             throw new IOException(connection.ended().join());
         }
         return given;
+    }
+
+    /// Like [#ask], but empty when the connection ends before the answer.
+    Optional<Answer> tryAsk(Question.Builder question) {
+        try {
+            return Optional.of(ask(question));
+        } catch (IOException _) {
+            return Optional.empty(); // Its dialer connects again.
+        }
     }
 
     private void giveUp(CompletableFuture<Answer> answer) {

@@ -1,6 +1,5 @@
 package dev.longboat.peers;
 
-import dev.longboat.disk.Clock;
 import dev.longboat.proto.peers.Answer;
 import dev.longboat.raft.NodeId;
 import java.io.IOException;
@@ -24,12 +23,10 @@ final class PeerDialer implements Runnable, AutoCloseable {
     private static final long ROUND_TRIP_MILLIS_MAX = 400;
 
     private final Address address;
-    private final PeerTransport transport;
+    private final MemberContext context;
     private final Handshaker handshaker;
-    private final ConnectedPeers connectedPeers;
     private final DuplicateGuard duplicateGuard;
     private final ExitDetector exitDetector;
-    private final Clock clock;
     private final Semaphore nudges = new Semaphore(0);
     private final AtomicReference<CompletableFuture<Optional<PeerHello>>> next =
             new AtomicReference<>(new CompletableFuture<>());
@@ -51,21 +48,12 @@ final class PeerDialer implements Runnable, AutoCloseable {
     /// What the log has been told last; empty while all is well.
     private String complaint = "";
 
-    PeerDialer(
-            Address address,
-            PeerTransport transport,
-            Handshaker handshaker,
-            ConnectedPeers connectedPeers,
-            DuplicateGuard duplicateGuard,
-            ExitDetector exitDetector,
-            Clock clock) {
-        this.exitDetector = exitDetector;
+    PeerDialer(MemberContext context, Address address, Handshaker handshaker, ExitDetector exitDetector) {
+        this.context = context;
         this.address = address;
-        this.transport = transport;
         this.handshaker = handshaker;
-        this.connectedPeers = connectedPeers;
-        this.duplicateGuard = duplicateGuard;
-        this.clock = clock;
+        this.duplicateGuard = context.duplicateGuard();
+        this.exitDetector = exitDetector;
     }
 
     /// Says hello now. The future completes with the answer, or with nothing if that fails.
@@ -79,17 +67,17 @@ final class PeerDialer implements Runnable, AutoCloseable {
     public void run() {
         while (!closed) {
             round = next.getAndSet(new CompletableFuture<>());
-            try (OutboundConnection outbound = transport.dial(address)) {
+            try (OutboundConnection outbound = context.transport().dial(address)) {
                 converse(outbound);
             } catch (ConnectException e) {
                 if (e instanceof PeerTransport.PortClosedException) {
                     loss.ifPresent(exitDetector::noteRefused);
                 }
                 // This is usual while a node is down, and the status tells of it.
-                connectedPeers.noteRefusal(address, Optional.empty());
+                context.peers().noteRefusal(address, Optional.empty());
                 duplicateGuard.noteSilence(address);
             } catch (SecretHandshake.Refusal e) {
-                connectedPeers.noteRefusal(address, Optional.ofNullable(e.getMessage()));
+                context.peers().noteRefusal(address, Optional.ofNullable(e.getMessage()));
                 complain(String.valueOf(e.getMessage()));
             } catch (DuplicateGuard.Refusal e) {
                 // The process has answered, so its address is not silent.
@@ -102,7 +90,7 @@ final class PeerDialer implements Runnable, AutoCloseable {
             rest(redialMillis);
             redialMillis = Math.min(2 * redialMillis, REDIAL_MILLIS_MAX);
         }
-        connectedPeers.noteRefusal(address, Optional.empty());
+        context.peers().noteRefusal(address, Optional.empty());
         duplicateGuard.forget(address);
     }
 
@@ -116,7 +104,7 @@ final class PeerDialer implements Runnable, AutoCloseable {
                 round.complete(greet(outbound));
             }
         } finally {
-            connectedPeers.lose(outbound);
+            context.peers().lose(outbound);
             loss = met.map(exitDetector::lossOf).or(() -> loss);
             met = Optional.empty();
         }
@@ -125,12 +113,12 @@ final class PeerDialer implements Runnable, AutoCloseable {
     /// @return empty while the node that answers may be a duplicate
     private Optional<PeerHello> greet(OutboundConnection outbound) throws IOException {
         long probe = duplicateGuard.beginProbe();
-        long askedMillis = clock.wallMillis();
-        long askedNanos = clock.monotonicNanos();
+        long askedMillis = context.clock().wallMillis();
+        long askedNanos = context.clock().monotonicNanos();
         Answer answer = handshaker.greet(outbound);
-        long tripNanos = clock.monotonicNanos() - askedNanos;
-        long tripMillis = clock.wallMillis() - askedMillis;
-        connectedPeers.noteRefusal(address, Optional.of(answer.getRefusal()).filter(_ -> !answer.hasHello()));
+        long tripNanos = context.clock().monotonicNanos() - askedNanos;
+        long tripMillis = context.clock().wallMillis() - askedMillis;
+        context.peers().noteRefusal(address, Optional.of(answer.getRefusal()).filter(_ -> !answer.hasHello()));
         if (!answer.hasHello()) {
             throw new IOException(answer.getRefusal());
         }
@@ -138,22 +126,22 @@ final class PeerDialer implements Runnable, AutoCloseable {
         Optional<PeerHello> heard = handshaker.hear(answer.getHello(), outbound.connection());
         outbound.connection().greet();
         if (heard.isEmpty()) {
-            connectedPeers.lose(outbound);
+            context.peers().lose(outbound);
             return heard;
         }
         PeerHello peerHello = heard.get();
-        connectedPeers.traffic(peerHello.id()).roundTrips().record(tripNanos);
+        context.peers().traffic(peerHello.id()).roundTrips().record(tripNanos);
         OptionalLong ahead = tripMillis >= 0 && tripMillis <= ROUND_TRIP_MILLIS_MAX
                 ? OptionalLong.of(answer.getHello().getWallMillis() - askedMillis - tripMillis / 2)
                 : OptionalLong.empty();
-        connectedPeers.meet(new ConnectedPeers.ConnectedPeer(peerHello, outbound, ahead));
+        context.peers().meet(new ConnectedPeers.ConnectedPeer(peerHello, outbound, ahead));
         other = peerHello.name();
         met = Optional.of(peerHello.id());
         if (!complaint.isEmpty()) {
             complaint = "";
             LOGGER.log(System.Logger.Level.INFO, other + " at " + address + " answers again");
         }
-        transport.proveDuringRotation(outbound);
+        context.transport().proveDuringRotation(outbound);
         return heard;
     }
 

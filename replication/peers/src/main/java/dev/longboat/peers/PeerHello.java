@@ -5,6 +5,7 @@ import dev.longboat.proto.v1.NodeState;
 import dev.longboat.raft.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What another node has said in a hello. Immutable.
 ///
@@ -38,6 +39,11 @@ record PeerHello(
 
     PeerHello withOthers(List<Contact> next) {
         return new PeerHello(contact, plan, committed, next, state, isApplying, leasesHeldMax, hasSeedSource);
+    }
+
+    /// Its own contact, and then those of the others.
+    List<Contact> contacts() {
+        return Stream.concat(Stream.of(contact), others.stream()).toList();
     }
 
     /// Whether it has a cluster that an empty node should take: one that counts that node among its

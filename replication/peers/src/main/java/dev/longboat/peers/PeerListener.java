@@ -101,8 +101,8 @@ record PeerListener(PeerTransport transport, PeerOptions options, Predicate<Inet
             try (DatagramSocket route = new DatagramSocket()) {
                 route.connect(transport.resolve(member)); // This sends nothing.
                 return route.getLocalAddress();
-            } catch (UnknownHostException _) {
-                reasons.add(unknown(member));
+            } catch (UnknownHostException e) {
+                reasons.add(String.valueOf(e.getMessage()));
             } catch (SocketException _) {
                 reasons.add("there is no route to " + member.host());
             }
@@ -128,21 +128,17 @@ record PeerListener(PeerTransport transport, PeerOptions options, Predicate<Inet
     private void listen(Address local) throws IOException {
         try {
             transport.listen(local);
-        } catch (UnknownHostException _) {
-            throw EntranceException.temporary(unknown(local));
+        } catch (UnknownHostException e) {
+            throw EntranceException.temporary(String.valueOf(e.getMessage()));
         }
     }
 
     private InetAddress resolve(Address address) throws IOException {
         try {
             return transport.resolve(address).getAddress();
-        } catch (UnknownHostException _) {
-            throw EntranceException.temporary(unknown(address));
+        } catch (UnknownHostException e) {
+            throw EntranceException.temporary(String.valueOf(e.getMessage()));
         }
-    }
-
-    private static String unknown(Address address) {
-        return address.host() + " is neither an address nor a known host name";
     }
 
     /// Returns a warning for each name that leads to the loopback while another node is not there.

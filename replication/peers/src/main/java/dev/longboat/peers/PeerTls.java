@@ -83,7 +83,6 @@ record PeerTls(Optional<ClusterCa> ca, SslContext client, Optional<SslContext> s
                 .build();
     }
 
-    /// Whether this is the TLS of a [#newcomer].
     boolean isOfNewcomer() {
         return ca.isEmpty() && server.isPresent();
     }

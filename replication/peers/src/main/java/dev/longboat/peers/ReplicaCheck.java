@@ -48,29 +48,18 @@ final class ReplicaCheck {
     private static final int REMEMBERED_MAX = 16;
     private static final NodeHash SILENT = ReplicaHasher.notCompared("there was no answer");
 
-    private final AddressBook book;
-    private final NodeHealth nodeHealth;
-    private final ConnectedPeers connectedPeers;
+    private final MemberContext context;
     private final PeersDriver driver;
-    private final Randomness randomness;
     private final ReplicaHasher hasher;
 
     /// How far the newest comparisons have come, by their ids.
     @GuardedBy("this")
     private final SequencedMap<Long, CompareReplicasResponse> responses = new LinkedHashMap<>();
 
-    ReplicaCheck(
-            MemberDirectory directory,
-            AddressBook book,
-            NodeHealth nodeHealth,
-            ConnectedPeers connectedPeers,
-            PeersDriver driver) {
-        this.book = book;
-        this.nodeHealth = nodeHealth;
-        this.connectedPeers = connectedPeers;
-        this.driver = driver;
-        this.randomness = directory.randomness();
-        this.hasher = new ReplicaHasher(nodeHealth, driver, directory.clock());
+    ReplicaCheck(MemberContext context) {
+        this.context = context;
+        this.driver = context.driver();
+        this.hasher = new ReplicaHasher(context);
     }
 
     ReplicaHasher hasher() {
@@ -80,7 +69,7 @@ final class ReplicaCheck {
     /// Begins a comparison at full speed unless it has begun, and tells how far it has come.
     synchronized CompareReplicasResponse poll(long id) {
         if (!responses.containsKey(id)) {
-            Node node = nodeHealth.node().orElseThrow(NotLeadingException::before);
+            Node node = context.health().node().orElseThrow(NotLeadingException::before);
             note(id, CompareReplicasResponse.getDefaultInstance());
             driver.execute(() -> run(node, false, response -> note(id, response)));
         }
@@ -143,38 +132,36 @@ final class ReplicaCheck {
 
     private List<NodeState> differingNodes() {
         return Stream.concat(
-                        Stream.of(nodeHealth.state()),
-                        connectedPeers.peerHellos().stream().map(PeerHello::state))
+                        Stream.of(context.health().state()),
+                        context.peers().peerHellos().stream().map(PeerHello::state))
                 .filter(state -> state.getDifference().getRevision() > 0 && state.getRole() != NodeState.Role.OUTSIDER)
                 .toList();
     }
 
     /// Whether this node is known to differ, and all voters could be compared with it now.
     boolean canSettleDifference(Node node) {
-        return nodeHealth.differenceFile().difference().isPresent()
-                && DamageRules.isInStep(nodeHealth.state())
+        return context.health().differenceFile().difference().isPresent()
+                && DamageRules.isInStep(context.health().state())
                 && node.status().members().voters().stream()
-                        .allMatch(voter -> voter.equals(node.id())
-                                || connectedPeers
-                                        .find(voter)
-                                        .filter(peer -> DamageRules.isInStep(
-                                                peer.peerHello().state()))
-                                        .isPresent());
+                        .filter(voter -> !voter.equals(node.id()))
+                        .map(context.peers()::state)
+                        .allMatch(state -> state.filter(DamageRules::isInStep).isPresent());
     }
 
     private void tellAll(HashTally tally, List<Long> forgotten) {
         for (NodeId member : tally.hashes().keySet()) {
             tally.outcome(member)
-                    .ifPresent(outcome -> tell(
-                            member,
-                            outcome.toBuilder().addAllForgotten(forgotten).build()));
+                    .map(outcome ->
+                            outcome.toBuilder().addAllForgotten(forgotten).build())
+                    .ifPresent(outcome -> tell(member, outcome));
         }
     }
 
     private HashTally compare(
             Node node, LongSupplier revisions, boolean isPaced, Consumer<CompareReplicasResponse> listener) {
+        Randomness randomness = context.directory().randomness();
         for (int attempt = 1; ; attempt++) {
-            KnownPeers known = book.knownPeers();
+            KnownPeers known = context.knownPeers();
             long revision = revisions.getAsLong();
             HashOrder order = HashOrder.newBuilder()
                     .setId(randomness.nextLong())
@@ -183,7 +170,7 @@ final class ReplicaCheck {
                     .build();
             HashOrder control = order.toBuilder().setId(randomness.nextLong()).build();
             Map<NodeId, NodeHash> hashes = new HashMap<>(Map.of(node.id(), hasher.poll(order)));
-            hashes.putAll(askAll(known.committed().orElseThrow().members().all(), order));
+            hashes.putAll(askAll(known.members().all(), order));
             hasher.prepare(control);
             try {
                 await(hashes, order, () -> listener.accept(new HashTally(known, revision, hashes).progress()));
@@ -203,7 +190,7 @@ final class ReplicaCheck {
 
     /// Whether this node's snapshot after all others has the hash of its first one.
     private boolean isConfirmed(NodeHash first, HashOrder control) {
-        NodeId self = book.knownPeers().self().id();
+        NodeId self = context.self().id();
         Map<NodeId, NodeHash> again = new HashMap<>(Map.of(self, hasher.poll(control)));
         await(again, control, () -> {});
         return first.hasHash() && first.equals(again.get(self));
@@ -248,7 +235,7 @@ final class ReplicaCheck {
                 .isPresent();
         if (!isRecorded && outcome.hasDifference()) {
             driver.execute(() -> {
-                if (driver.pause(RETELL_MILLIS) && book.knownPeers().isMember(node)) {
+                if (driver.pause(RETELL_MILLIS) && context.knownPeers().isMember(node)) {
                     tell(node, outcome);
                 }
             });
@@ -262,13 +249,9 @@ final class ReplicaCheck {
 
     private Optional<Answer> askAndWait(NodeId node, Question.Builder question) {
         try {
-            if (node.equals(book.knownPeers().self().id())) {
-                return Optional.of(answer(question.build()).build());
-            }
-            Optional<ConnectedPeers.ConnectedPeer> peer = connectedPeers.find(node);
-            return peer.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(peer.get().outbound().ask(question));
+            return node.equals(context.self().id())
+                    ? Optional.of(answer(question.build()).build())
+                    : context.peers().ask(node, question);
         } catch (IOException _) {
             return Optional.empty();
         }
@@ -279,7 +262,7 @@ final class ReplicaCheck {
         if (question.hasHash()) {
             return Answer.newBuilder().setHash(hasher.poll(question.getHash()));
         }
-        nodeHealth.differenceFile().note(question.getCompared());
+        context.health().differenceFile().note(question.getCompared());
         return Answer.newBuilder();
     }
 }

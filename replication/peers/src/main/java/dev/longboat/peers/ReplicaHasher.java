@@ -8,11 +8,11 @@ import dev.longboat.api.RevisionException;
 import dev.longboat.api.StoreException;
 import dev.longboat.api.View;
 import dev.longboat.calls.KeysHash;
-import dev.longboat.disk.Clock;
 import dev.longboat.engine.Snapshot;
 import dev.longboat.engine.Store;
 import dev.longboat.proto.peers.HashOrder;
 import dev.longboat.proto.v1.NodeHash;
+import dev.longboat.raft.Node;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,16 +38,12 @@ final class ReplicaHasher {
 
     private static final long PAUSE_MILLIS_MAX = 200;
 
-    private final NodeHealth nodeHealth;
-    private final PeersDriver driver;
-    private final Clock clock;
+    private final MemberContext context;
     private final Map<Long, Job> jobs = new ConcurrentHashMap<>();
     private final AtomicLong begun = new AtomicLong();
 
-    ReplicaHasher(NodeHealth nodeHealth, PeersDriver driver, Clock clock) {
-        this.nodeHealth = nodeHealth;
-        this.driver = driver;
-        this.clock = clock;
+    ReplicaHasher(MemberContext context) {
+        this.context = context;
     }
 
     static NodeHash notCompared(String why) {
@@ -83,11 +79,11 @@ final class ReplicaHasher {
     private NodeHash poll(HashOrder order, boolean reads) {
         Job fresh = new Job(order);
         Job job = Objects.requireNonNullElse(jobs.putIfAbsent(order.getId(), fresh), fresh);
-        job.askedNanos = clock.monotonicNanos();
+        job.askedNanos = context.clock().monotonicNanos();
         if (job.equals(fresh)) {
             jobs.values().removeIf(other -> other.result.isDone() && other.isAbandoned());
             begun.incrementAndGet();
-            driver.execute(job);
+            context.driver().execute(job);
         }
         if (reads) {
             job.isWanted.complete(true);
@@ -103,7 +99,7 @@ final class ReplicaHasher {
         private final CompletableFuture<Boolean> isWanted = new CompletableFuture<>();
         private final CompletableFuture<NodeHash> result = new CompletableFuture<>();
         private final AtomicLong bytesRead = new AtomicLong();
-        private volatile long askedNanos = clock.monotonicNanos();
+        private volatile long askedNanos = context.clock().monotonicNanos();
         private long stepBytes;
 
         Job(HashOrder order) {
@@ -111,7 +107,7 @@ final class ReplicaHasher {
         }
 
         boolean isAbandoned() {
-            return clock.monotonicNanos() - askedNanos > ABANDONED_NANOS;
+            return context.clock().monotonicNanos() - askedNanos > ABANDONED_NANOS;
         }
 
         NodeHash.Builder progress() {
@@ -121,10 +117,8 @@ final class ReplicaHasher {
         @Override
         public void run() {
             try {
-                result.complete(nodeHealth
-                        .node()
-                        .map(node -> hash(node.store()))
-                        .orElse(notCompared("the store is not open yet")));
+                Optional<Store> store = context.health().node().map(Node::store);
+                result.complete(store.map(this::hash).orElse(notCompared("the store is not open yet")));
             } catch (RevisionException _) {
                 result.complete(FORGOTTEN);
             } catch (CorruptionException _) {
@@ -182,7 +176,7 @@ final class ReplicaHasher {
         }
 
         private void pause(Snapshot moment, long millis) {
-            if (!driver.pause(millis)) {
+            if (!context.driver().pause(millis)) {
                 throw new CancellationException("a stop has ended the hash");
             }
             if (moment.isInTheWay()) {

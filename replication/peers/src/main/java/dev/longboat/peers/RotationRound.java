@@ -50,8 +50,7 @@ final class RotationRound {
 
     private final KnownPeers known;
     private final CaKeeper keeper;
-    private final ConnectedPeers connectedPeers;
-    private final PeersDriver driver;
+    private final MemberContext context;
     private final List<NodeId> members;
     private final Map<NodeId, RotationReport> reports = new TreeMap<>();
 
@@ -60,11 +59,10 @@ final class RotationRound {
 
     private boolean hasChanged;
 
-    RotationRound(Node node, KnownPeers known, CaKeeper keeper, ConnectedPeers connectedPeers, PeersDriver driver) {
-        this.known = known;
+    RotationRound(MemberContext context, Node node, CaKeeper keeper) {
+        this.known = context.knownPeers();
         this.keeper = keeper;
-        this.connectedPeers = connectedPeers;
-        this.driver = driver;
+        this.context = context;
         this.members = node.status().members().all().stream().sorted().toList();
     }
 
@@ -155,20 +153,20 @@ final class RotationRound {
     }
 
     private CompletableFuture<Answer> ask(NodeId member, RotationOrder order) {
-        return CompletableFuture.supplyAsync(
-                        () -> {
-                            try {
-                                return member.equals(known.self().id())
-                                        ? Answer.newBuilder()
-                                                .setRotation(keeper.answer(order, true))
-                                                .build()
-                                        : askOther(member, order);
-                            } catch (IOException e) {
-                                return refusal(String.valueOf(e.getMessage()));
-                            }
-                        },
-                        driver)
+        return CompletableFuture.supplyAsync(() -> askAndWait(member, order), context.driver())
                 .completeOnTimeout(refusal(SILENT), ANSWER_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private Answer askAndWait(NodeId member, RotationOrder order) {
+        try {
+            return member.equals(known.self().id())
+                    ? Answer.newBuilder()
+                            .setRotation(keeper.answer(order, true))
+                            .build()
+                    : askOther(member, order);
+        } catch (IOException e) {
+            return refusal(String.valueOf(e.getMessage()));
+        }
     }
 
     /// A certificate of the old CA proves nothing here. So a key is sent or taken, and a later step
@@ -199,14 +197,14 @@ final class RotationRound {
     /// A member may just be dialled again, after its start or after a CA was dropped.
     private OutboundConnection awaitConnection(NodeId member) throws IOException {
         for (int look = 1; ; look++) {
-            Optional<OutboundConnection> open = connectedPeers
+            Optional<OutboundConnection> open = context.peers()
                     .find(member)
                     .map(ConnectedPeers.ConnectedPeer::outbound)
                     .filter(outbound -> !outbound.connection().ended().isDone());
             if (open.isPresent()) {
                 return open.get();
             }
-            if (look == LOOKS || !driver.pause(LOOK_MILLIS)) {
+            if (look == LOOKS || !context.driver().pause(LOOK_MILLIS)) {
                 throw new IOException(SILENT);
             }
         }

@@ -27,19 +27,18 @@ final class Seeding {
 
     private final Optional<SeedSource> source;
     private final StorePorts ports;
-    private final NodeHealth nodeHealth;
-    private final PeersDriver driver;
+    private final MemberContext context;
 
     /// How far the seed reaches; empty until it is made.
     private OptionalLong madeRevision = OptionalLong.empty();
 
     private boolean beginsEmpty;
 
-    Seeding(Optional<SeedSource> source, MemberDirectory directory, NodeHealth nodeHealth, PeersDriver driver) {
+    Seeding(MemberContext context, Optional<SeedSource> source) {
+        MemberDirectory directory = context.directory();
         this.source = source;
         this.ports = new StorePorts(directory.disk(), directory.clock(), directory.randomness(), false);
-        this.nodeHealth = nodeHealth;
-        this.driver = driver;
+        this.context = context;
     }
 
     /// Whether the operator has named a source.
@@ -61,7 +60,7 @@ final class Seeding {
     private Optional<String> objectionOfRule(Entrance.Listed founder) {
         if (source.orElse(null) instanceof FoundingRule rule) {
             CompletableFuture<FoundingRule.Decision> asked =
-                    CompletableFuture.supplyAsync(() -> rule.decide(madeRevision), driver);
+                    CompletableFuture.supplyAsync(() -> rule.decide(madeRevision), context.driver());
             String asking =
                     founder.name() + " does not bootstrap a cluster until it can tell whether there are backups.";
             for (int waits = 0;
@@ -69,16 +68,14 @@ final class Seeding {
                             .completeOnTimeout(true, RETRY_MILLIS, TimeUnit.MILLISECONDS)
                             .join();
                     waits++) {
-                if (waits == 0 || driver.isClosed()) {
+                if (waits == 0 || context.driver().isClosed()) {
                     note(asking);
                 }
             }
             beginsEmpty = asked.join() instanceof FoundingRule.Empty;
             if (asked.join() instanceof FoundingRule.Wait wait) {
-                String sentence = founder.name() + " does not bootstrap a cluster, because " + wait.reason() + ".";
-                nodeHealth.waits(sentence);
-                var _ = driver.pause(RETRY_MILLIS);
-                return Optional.of(sentence);
+                return Optional.of(
+                        pause(founder.name() + " does not bootstrap a cluster, because " + wait.reason() + "."));
             }
         }
         return Optional.empty();
@@ -125,10 +122,7 @@ final class Seeding {
             if (!source.orElseThrow().isTemporary(e)) {
                 throw refusal(reason);
             }
-            String sentence = founder.name() + " waits for " + from + ": " + reason + ".";
-            nodeHealth.waits(sentence);
-            var _ = driver.pause(RETRY_MILLIS);
-            return sentence;
+            return pause(founder.name() + " waits for " + from + ": " + reason + ".");
         }
 
         return founder.name() + " has copied " + from + ".";
@@ -153,11 +147,18 @@ final class Seeding {
         return from instanceof FoundingRule rule ? rule.explain(damage) : damage;
     }
 
+    /// Lets some time pass before the next attempt, and returns the sentence that says why.
+    private String pause(String sentence) {
+        context.health().waits(sentence);
+        var _ = context.driver().pause(RETRY_MILLIS);
+        return sentence;
+    }
+
     private void note(String sentence) {
-        if (driver.isClosed()) {
+        if (context.driver().isClosed()) {
             throw new CancellationException("the node stops");
         }
-        nodeHealth.waits(sentence);
+        context.health().waits(sentence);
         LOGGER.log(System.Logger.Level.INFO, sentence);
     }
 

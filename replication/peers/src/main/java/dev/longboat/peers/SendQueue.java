@@ -62,7 +62,7 @@ final class SendQueue {
         int count = Math.min(PIECE_BYTES, frame.body().length - sentBytes);
         ByteBuf piece = allocator.ioBuffer(Frame.HEAD_BYTES + count);
         if (sentBytes == 0) {
-            piece.writeIntLE(frame.body().length).writeByte(frame.kind().code());
+            piece.writeIntLE(frame.body().length).writeByte(frame.kind().code);
         }
         piece.writeBytes(frame.body(), sentBytes, count);
         boolean isWhole = sentBytes + count == frame.body().length;

@@ -25,12 +25,14 @@ final class StartupRepair {
 
     private StartupRepair() {}
 
-    /// Whether a failure to read a file is the fault of its bytes or of the disk, and not of
-    /// rights, limits or a later format.
-    static boolean isDamage(IOException failure) {
-        return !(failure instanceof ExhaustedException
+    /// Throws a failure to read a file again, unless it is the fault of its bytes or of the disk,
+    /// and not of rights, limits or a later format.
+    private static void requireDamage(IOException failure) throws IOException {
+        if (failure instanceof ExhaustedException
                 || failure instanceof AccessDeniedException
-                || failure instanceof ForeignFormatException);
+                || failure instanceof ForeignFormatException) {
+            throw failure;
+        }
     }
 
     /// Returns the known peers in a directory; empty if they are damaged or missing.
@@ -38,9 +40,7 @@ final class StartupRepair {
         try {
             return AddressBook.read(disk);
         } catch (IOException e) {
-            if (!isDamage(e)) {
-                throw e;
-            }
+            requireDamage(e);
             return Optional.empty();
         }
     }
@@ -54,9 +54,7 @@ final class StartupRepair {
             var _ = Node.clusterAt(disk);
             return Optional.empty();
         } catch (IOException e) {
-            if (!isDamage(e)) {
-                throw e;
-            }
+            requireDamage(e);
             return Optional.of(e instanceof DamagedFileException ? "its checksum is wrong" : FileErrors.describe(e));
         }
     }
@@ -70,7 +68,7 @@ final class StartupRepair {
                 .filter(peers -> peers.committed().isPresent() && !peers.isDismissed())
                 .orElseThrow(() -> new DamagedFileException(
                         NodeLayout.NODE, 0, fault + ", and " + PeersFile.NAME + " names no cluster to rejoin"));
-        Members members = known.committed().orElseThrow().members();
+        Members members = known.members();
         Contact former = known.self();
         boolean wasVoter = members.voters().contains(former.id());
         if (wasVoter && members.voters().size() - 1 < members.majority()) {
@@ -82,11 +80,9 @@ final class StartupRepair {
         long drawn = randomness.nextLong() | 3;
         NodeId id = new NodeId(former.id().isFront() ? drawn - 1 : drawn);
         Contact self = new Contact(id, former.name(), former.address(), 1, former.staysLearner() && !wasVoter);
-        AddressBook.open(
-                        disk,
-                        known.with(self, known.plan())
-                                .counting(known.committed().orElseThrow(), List.of(former)))
-                .close();
+        KnownPeers renewed =
+                known.with(self, known.plan()).counting(known.committed().orElseThrow(), List.of(former));
+        AddressBook.open(disk, renewed).close();
         Node.renew(disk, known.cluster().orElseThrow(), id);
         LOGGER.log(
                 System.Logger.Level.WARNING,
@@ -104,14 +100,8 @@ final class StartupRepair {
         LOGGER.log(
                 System.Logger.Level.WARNING,
                 PeersFile.NAME + " is damaged or missing, and is rebuilt from what the other nodes say");
-        return fresh.with(
-                        new Contact(
-                                self.id(),
-                                self.name(),
-                                self.address(),
-                                edition,
-                                fresh.plan().isEmpty()),
-                        fresh.plan())
-                .counting(CommittedMembers.founding(cluster), List.of());
+        Contact rebuilt = new Contact(
+                self.id(), self.name(), self.address(), edition, fresh.plan().isEmpty());
+        return fresh.with(rebuilt, fresh.plan()).counting(CommittedMembers.founding(cluster), List.of());
     }
 }

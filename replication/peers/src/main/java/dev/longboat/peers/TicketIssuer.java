@@ -29,12 +29,9 @@ record TicketIssuer(AddressBook book, PeerTransport transport, Clock clock, Rand
                 + HexFormat.of().toHexDigits(randomness.nextLong());
         Ticket ticket =
                 new Ticket(name, address, settledCa().map(ca -> ca.current().fingerprint()), secret);
-        IssuedTicket issuedTicket = new IssuedTicket(
-                IssuedTicket.hashOf(secret),
-                name,
-                clock.wallMillis() + LIFE.toMillis(),
-                staysLearner,
-                Optional.empty());
+        long endMillis = clock.wallMillis() + LIFE.toMillis();
+        IssuedTicket issuedTicket =
+                new IssuedTicket(IssuedTicket.hashOf(secret), name, endMillis, staysLearner, Optional.empty());
         KnownPeers knownPeers = book.update(known -> known.withIssuedTickets(
                 Stream.concat(valid(known), Stream.of(issuedTicket)).toList()));
         return new Entrance.Invited(knownPeers.self().address(), ticket);
