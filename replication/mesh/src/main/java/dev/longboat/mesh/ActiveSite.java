@@ -167,13 +167,10 @@ final class ActiveSite implements AutoCloseable {
 
     SiteStatus status() {
         Map<String, PeerStatus> peers = new TreeMap<>();
-        verifier.introduced()
-                .forEach(name -> peers.put(
-                        name,
-                        PeerStatus.unheard(
-                                name,
-                                mesh.written(name),
-                                Optional.ofNullable(trust.confined().get(name)))));
+        for (String name : verifier.introduced().toList()) {
+            Optional<SiteGrants> granted = Optional.ofNullable(trust.confined().get(name));
+            peers.put(name, PeerStatus.unheard(name, mesh.written(name), granted));
+        }
         mesh.peers().forEach(peer -> peers.put(peer.name(), peer));
         return new SiteStatus(
                 true,

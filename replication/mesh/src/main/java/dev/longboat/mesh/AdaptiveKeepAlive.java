@@ -38,7 +38,6 @@ final class AdaptiveKeepAlive {
         return 2000L * seconds() + MARGIN_MILLIS;
     }
 
-    /// Notes that a connection has ended.
     void ended(long lastedMillis, boolean isTimeout) {
         if (lastedMillis >= LASTING_MILLIS) {
             seconds = SECONDS_MIN;

@@ -32,7 +32,7 @@ record Admission(SiteStore site, PeerState sender) {
 
     /// Returns the parts that may be merged. A refused removal takes its settlements with it.
     List<UpdatePart> admitted(List<UpdatePart> parts) {
-        if (sender.agreement().ours().grants().isEmpty()) {
+        if (sender.grants().isEmpty()) {
             return parts;
         }
         record Change(Key key, long revision) {}
@@ -49,7 +49,7 @@ record Admission(SiteStore site, PeerState sender) {
     }
 
     private boolean admits(Update update) {
-        SiteGrants grants = sender.agreement().ours().grants().orElseThrow();
+        SiteGrants grants = sender.grants().orElseThrow();
         boolean isBelieved = sender.isVouchedFor() && sender.has().isEmpty() && isReadable(update);
         if (UpdateTags.isSettlement(update)) {
             return isBelieved || maySettle(grants, update);
@@ -63,7 +63,7 @@ record Admission(SiteStore site, PeerState sender) {
     }
 
     private boolean isReadable(Update update) {
-        return sender.agreement().ours().grants().orElseThrow().read().contains(update.key());
+        return sender.grants().orElseThrow().read().contains(update.key());
     }
 
     /// Whoever may write a key may replace its newest version. To settle a loser is to remove it.
@@ -110,10 +110,9 @@ record Admission(SiteStore site, PeerState sender) {
         LOGGER.log(System.Logger.Level.WARNING, "refused from {0}, as beyond its grants: {1}", sender.name(), what);
         if (agreement.refused().size() < Agreement.REFUSED_MAX
                 && !agreement.refused().contains(shown)) {
-            sender.agree(agreement.refusing(
-                    Stream.concat(agreement.refused().stream(), Stream.of(shown))
-                            .toList(),
-                    agreement.holdsLostWrites()));
+            List<String> keys = Stream.concat(agreement.refused().stream(), Stream.of(shown))
+                    .toList();
+            sender.agree(agreement.refusing(keys, agreement.holdsLostWrites()));
         }
     }
 
@@ -121,20 +120,19 @@ record Admission(SiteStore site, PeerState sender) {
     /// The latter matters if this site has lost it by a restore, because it then wins at the
     /// sender.
     private boolean isNews(Update update) {
+        Key key = update.key();
+        Rank rank = update.rank();
         if (SiteGrants.isMadeAt(sender.name(), update)) {
             return !holds(
-                    update.key(),
-                    held -> held.kind() == update.kind() && held.rank().equals(update.rank()));
+                    key, held -> held.kind() == update.kind() && held.rank().equals(rank));
         }
-        if (update.kind() == Update.Kind.ERASE && newest(update.key()).equals(Optional.of(update.rank()))) {
+        if (update.kind() == Update.Kind.ERASE && newest(key).equals(Optional.of(rank))) {
             return true;
         }
         boolean isReprise = update.author().startsWith("version ");
         return !isReprise
-                && newest(update.key()).stream().allMatch(update.rank()::beats)
-                && !holds(
-                        update.key(),
-                        held -> !UpdateTags.isSettlement(held) && !update.rank().beats(held.rank()));
+                && newest(key).stream().allMatch(rank::beats)
+                && !holds(key, held -> !UpdateTags.isSettlement(held) && !rank.beats(held.rank()));
     }
 
     private boolean holds(Key key, Predicate<Update> test) {

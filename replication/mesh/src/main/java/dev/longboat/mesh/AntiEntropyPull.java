@@ -3,6 +3,7 @@ package dev.longboat.mesh;
 import dev.longboat.api.KeyRange;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Anti-entropy: fetches what this site lacks of another one, the *responder*, page by page. That
@@ -49,41 +50,32 @@ final class AntiEntropyPull implements AutoCloseable {
     /// When the last page had been merged, or else when the pull began.
     private long takenMillis;
 
-    private AntiEntropyPull(MeshContext context, PeerState peerState, long number, Message.Query query) {
+    /// Sends the first request.
+    ///
+    /// @param number one that no other pull has had
+    AntiEntropyPull(MeshContext context, PeerState peerState, long number) {
         this.context = context;
         this.peerState = peerState;
-        this.share = peerState.checkpoint().share();
+        this.share = peerState.share();
         this.agreement = peerState.agreement();
         this.number = number;
-        this.query = query;
+        Optional<Watermark> has = peerState.has();
+        this.query = has.isPresent() ? new Message.Follow(has.get().revision()) : new Message.Compare(digests());
         this.merger = new UpdateMerger(context, peerState);
         this.told = peerState.told();
         this.bytes = context.limits().pageBytesMin();
         this.takenMillis = context.millis();
+        ask();
     }
 
-    /// @param number one that no other pull has had
-    static AntiEntropyPull begin(MeshContext context, PeerState peerState, long number) {
-        Message.Query query = peerState
-                .has()
-                .<Message.Query>map(watermark -> new Message.Follow(watermark.revision()))
-                .orElseGet(() -> new Message.Compare(digests(context, peerState)));
-        AntiEntropyPull pull = new AntiEntropyPull(context, peerState, number, query);
-        pull.ask();
-        return pull;
-    }
-
-    private static List<RangeDigest> digests(MeshContext context, PeerState peerState) {
+    private List<RangeDigest> digests() {
         List<KeyRange> left = peerState.comparison().left();
+        if (left.isEmpty()) {
+            return List.of();
+        }
         MessageLimits limits = context.limits();
-        return left.isEmpty()
-                ? List.of()
-                : RangeDigest.cut(
-                        context.site(),
-                        context.peerStates().outflowTo(peerState.name()),
-                        left.getFirst(),
-                        limits.digestUpdates(),
-                        limits.digestsMax());
+        Outflow outflow = context.peerStates().outflowTo(peerState.name());
+        return RangeDigest.cut(context.site(), outflow, left.getFirst(), limits.digestUpdates(), limits.digestsMax());
     }
 
     PeerState peerState() {
@@ -92,20 +84,14 @@ final class AntiEntropyPull implements AutoCloseable {
 
     /// Whether the sites share other keys than those for which the query was made.
     boolean isOutdated() {
-        return !share.equals(peerState.checkpoint().share()) || !agreement.carriesTheSame(peerState.agreement());
+        return !share.equals(peerState.share()) || !agreement.carriesTheSame(peerState.agreement());
     }
 
     private void ask() {
         askedMillis = context.millis();
-        context.send(
-                Optional.of(peerState.name()),
-                new Message.PullRequest(
-                        number,
-                        page,
-                        bytes,
-                        context.peerStates().watermarksFor(peerState),
-                        peerState.checkpoint().received(),
-                        query));
+        Map<String, Watermark> has = context.peerStates().watermarksFor(peerState);
+        Optional<Watermark> received = peerState.checkpoint().received();
+        context.send(Optional.of(peerState.name()), new Message.PullRequest(number, page, bytes, has, received, query));
         askedNumber = context.envelopes().get();
     }
 
@@ -141,8 +127,7 @@ final class AntiEntropyPull implements AutoCloseable {
     /// that there was when it began. It would never end if the responder writes faster than it
     /// sends. A long value would begin again, so it keeps the turn for as long as its cursor waits.
     boolean givesWay() {
-        boolean hasArrived = goal.flatMap(watermark -> peerState.has().filter(it -> it.covers(watermark)))
-                .isPresent();
+        boolean hasArrived = goal.filter(peerState::has).isPresent();
         boolean hasMuchToLose = merger.unfinishedBytes() > context.limits().pageBytesMax()
                 && context.millis() - takenMillis < PullCursor.IDLE_MILLIS_MAX;
         return hasArrived || (isStuck() && !hasMuchToLose);
@@ -225,18 +210,16 @@ final class AntiEntropyPull implements AutoCloseable {
             peerState.pageLimit().reset();
             peerState.pullTimeout().reset();
         }
+        Watermark through = new Watermark(at.epoch(), answer.batch().through());
         if (query instanceof Message.Compare(List<RangeDigest> digests)) {
             merger.merge(at, answer.batch().parts(), Optional.empty());
             if (hasMore) {
                 comparedPartly(at, answer.batch().parts());
             } else {
-                compared(new Watermark(at.epoch(), answer.batch().through()), digests);
+                compared(through, digests);
             }
         } else {
-            merger.merge(
-                    at,
-                    finished(answer.batch()),
-                    Optional.of(new Watermark(at.epoch(), answer.batch().through())));
+            merger.merge(at, finished(answer.batch()), Optional.of(through));
         }
         askedMillis = context.millis();
         takenMillis = askedMillis;
@@ -249,11 +232,10 @@ final class AntiEntropyPull implements AutoCloseable {
         List<UpdatePart> parts = new ArrayList<>(unfinished);
         parts.addAll(batch.parts());
         unfinished.clear();
-        List<UpdatePart> rest = parts.subList(
-                Math.toIntExact(parts.stream()
-                        .takeWhile(part -> part.revision() <= batch.through())
-                        .count()),
-                parts.size());
+        long complete = parts.stream()
+                .takeWhile(part -> part.revision() <= batch.through())
+                .count();
+        List<UpdatePart> rest = parts.subList(Math.toIntExact(complete), parts.size());
         if (rest.stream().mapToLong(UpdatePart::size).sum() < context.limits().revisionBytesMax()) {
             unfinished.addAll(rest);
             rest.clear();
@@ -279,10 +261,8 @@ final class AntiEntropyPull implements AutoCloseable {
         PeerState.Comparison before = peerState.comparison();
         List<KeyRange> left = new ArrayList<>(before.left());
         if (!digests.isEmpty()) {
-            left.set(
-                    0,
-                    KeyRange.ofStored(
-                            digests.getLast().keys().storedTo(), left.getFirst().storedTo()));
+            byte[] reached = digests.getLast().keys().storedTo();
+            left.set(0, KeyRange.ofStored(reached, left.getFirst().storedTo()));
             left.removeIf(KeyRange::isEmpty);
         }
         Watermark first = before.begun().orElse(begun);

@@ -8,7 +8,6 @@ import com.hivemq.client.mqtt.MqttGlobalPublishFilter;
 import com.hivemq.client.mqtt.datatypes.MqttQos;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5AsyncClient;
 import com.hivemq.client.mqtt.mqtt5.Mqtt5Client;
-import com.hivemq.client.mqtt.mqtt5.Mqtt5ClientBuilder;
 import com.hivemq.client.mqtt.mqtt5.lifecycle.Mqtt5ClientConnectedContext;
 import com.hivemq.client.mqtt.mqtt5.lifecycle.Mqtt5ClientDisconnectedContext;
 import com.hivemq.client.mqtt.mqtt5.message.auth.Mqtt5SimpleAuth;
@@ -138,12 +137,12 @@ final class BrokerConnection implements AutoCloseable {
         this.receiver = receiver;
         this.options = options;
         this.site = site;
-        Mqtt5ClientBuilder builder = Mqtt5Client.builder()
+        this.client = Mqtt5Client.builder()
                 .identifier(clientId)
                 .transportConfig(transport(options))
                 .addConnectedListener(context -> connected((Mqtt5ClientConnectedContext) context))
-                .addDisconnectedListener(context -> disconnected((Mqtt5ClientDisconnectedContext) context));
-        this.client = builder.buildAsync();
+                .addDisconnectedListener(context -> disconnected((Mqtt5ClientDisconnectedContext) context))
+                .buildAsync();
     }
 
     /// Begins to connect, and returns at once.

@@ -24,12 +24,8 @@ final class LinkCodec {
         if (report.storeAheadMillis() > 0) {
             out.writeNumberProperty("ahead", report.storeAheadMillis());
         }
-        if (report.isQuarantined()) {
-            out.writeBooleanProperty("quarantined", true);
-        }
-        if (report.asks()) {
-            out.writeBooleanProperty("asks", true);
-        }
+        MessageCodec.writeFlag(out, "quarantined", report.isQuarantined());
+        MessageCodec.writeFlag(out, "asks", report.asks());
     }
 
     static LinkReport report(JsonNode in) {
@@ -45,9 +41,7 @@ final class LinkCodec {
         write(out, "ours", agreement.ours());
         write(out, "theirs", agreement.theirs());
         writeRefused(out, agreement.refused());
-        if (agreement.holdsLostWrites()) {
-            out.writeBooleanProperty("lost", true);
-        }
+        MessageCodec.writeFlag(out, "lost", agreement.holdsLostWrites());
     }
 
     static Agreement agreement(JsonNode in) {
@@ -82,13 +76,11 @@ final class LinkCodec {
     }
 
     private static LinkTerms terms(JsonNode in) {
+        long heartbeat = in.path("heartbeat").longValue(0);
         return new LinkTerms(
                 in.path("level").longValue(0) >= LEVEL,
                 in.has("direct"),
-                Math.clamp(
-                        in.path("heartbeat").longValue(0),
-                        UpdatePublisher.HEARTBEAT_MILLIS,
-                        SiteOptions.HEARTBEAT_MAX.toMillis()),
+                Math.clamp(heartbeat, UpdatePublisher.HEARTBEAT_MILLIS, SiteOptions.HEARTBEAT_MAX.toMillis()),
                 Optional.of(in).filter(it -> it.has("read")).map(LinkCodec::grants));
     }
 

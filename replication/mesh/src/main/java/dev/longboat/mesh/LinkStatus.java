@@ -25,7 +25,7 @@ public record LinkStatus(
         Agreement agreement = peer.agreement();
         return new LinkStatus(
                 Duration.ofMillis(agreement.heartbeatMillis()),
-                agreement.ours().grants(),
+                peer.grants(),
                 agreement.theirs().grants(),
                 agreement.refused(),
                 peer.report().refused(),

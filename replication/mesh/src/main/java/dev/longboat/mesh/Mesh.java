@@ -3,7 +3,6 @@ package dev.longboat.mesh;
 import dev.longboat.api.internal.Rank;
 import dev.longboat.disk.Clock;
 import dev.longboat.engine.internal.site.SiteStore;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -67,10 +66,7 @@ final class Mesh implements AutoCloseable {
 
     /// Whether the link to a site shows that this one does not confine it.
     boolean isKnownUnconfined(String name) {
-        return peerStates
-                .find(name)
-                .filter(it -> it.agreement().ours().grants().isEmpty())
-                .isPresent();
+        return peerStates.find(name).filter(it -> it.grants().isEmpty()).isPresent();
     }
 
     /// Says whom the site trusts, and which heartbeat it wants. Until then it accepts anybody.
@@ -154,19 +150,12 @@ final class Mesh implements AutoCloseable {
         PullCursor cursor = cursors.remove(requester);
         if (cursor == null || !cursor.isFor(request)) {
             Optional.ofNullable(cursor).ifPresent(PullCursor::close);
-            cursor = new PullCursor(
-                    context,
-                    nextNumber(),
-                    peerState.name(),
-                    peerState.checkpoint().share(),
-                    request);
+            cursor = new PullCursor(context, nextNumber(), peerState.name(), peerState.share(), request);
         }
         try {
-            cursor.answer(
-                    request,
-                    Math.toIntExact(cursors.values().stream()
-                            .filter(PullCursor::isUnderWay)
-                            .count()));
+            long others =
+                    cursors.values().stream().filter(PullCursor::isUnderWay).count();
+            cursor.answer(request, Math.toIntExact(others));
             cursors.put(requester, cursor);
         } catch (RuntimeException e) {
             cursor.close();
@@ -262,11 +251,9 @@ final class Mesh implements AutoCloseable {
         if (!batch.parts().isEmpty()) {
             publishers.directTo(peerState.name()).ifPresent(UpdatePublisher::answer);
         }
+        Watermark through = new Watermark(push.at().epoch(), batch.through());
         try (UpdateMerger merger = new UpdateMerger(context, peerState)) {
-            merger.merge(
-                    push.at(),
-                    batch.parts(),
-                    Optional.of(new Watermark(push.at().epoch(), batch.through())));
+            merger.merge(push.at(), batch.parts(), Optional.of(through));
         }
     }
 
@@ -297,8 +284,8 @@ final class Mesh implements AutoCloseable {
                     .filter(it -> !staying.contains(it) && it.isStuck())
                     .forEach(AntiEntropyPull::timedOut);
             endPulls(it -> !staying.contains(it), false);
-            failedMillis.put(next.get().name(), now); // This stays if Pull.begin throws.
-            pulls.put(next.get(), AntiEntropyPull.begin(context, next.get(), nextNumber()));
+            failedMillis.put(next.get().name(), now); // This stays if the pull cannot begin.
+            pulls.put(next.get(), new AntiEntropyPull(context, next.get(), nextNumber()));
             failedMillis.remove(next.get().name());
         }
     }
@@ -366,11 +353,10 @@ final class Mesh implements AutoCloseable {
                     nextTidyMillis = now;
                 }
             }
-            if (!writesWait
-                    && peerStates.all().stream().anyMatch(it -> it.agreement().isConfined())) {
-                repairConfinedLinks();
-            }
             if (!writesWait) {
+                if (peerStates.all().stream().anyMatch(it -> it.agreement().isConfined())) {
+                    repairConfinedLinks();
+                }
                 quarantine.ifPresent(it -> it.endIfDue(peerStates, now));
             }
         }
@@ -383,7 +369,7 @@ final class Mesh implements AutoCloseable {
         }
         new LostWrites(context).step(peerState -> {
             endPulls(pull -> pull.peerState().equals(peerState), true);
-            peerStates.restart(peerState, peerState.checkpoint().share());
+            peerStates.restart(peerState, peerState.share());
         });
     }
 
@@ -442,21 +428,7 @@ final class Mesh implements AutoCloseable {
     List<PeerStatus> peers() {
         long now = context.millis();
         return peerStates.all().stream()
-                .map(peerState -> new PeerStatus(
-                        peerState.name(),
-                        peerState.heardMillis().stream()
-                                .mapToObj(heard -> Duration.ofMillis(now - heard))
-                                .findAny(),
-                        peerState.isDeaf(),
-                        peerState.checkpoint().hasHoles(),
-                        peerState.revisionsBehind(),
-                        Math.max(
-                                0,
-                                written(peerState.name())
-                                        - peerState.checkpoint().acknowledged()),
-                        Duration.ofMillis(peerState.clockAheadMillis()),
-                        peerState.checkpoint().share(),
-                        LinkStatus.of(peerState)))
+                .map(peer -> PeerStatus.of(peer, written(peer.name()), now))
                 .toList();
     }
 

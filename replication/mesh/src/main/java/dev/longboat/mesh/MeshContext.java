@@ -28,14 +28,10 @@ record MeshContext(
     /// Sends a message with the present watermark. So its updates must have been read before this
     /// call.
     void send(Optional<String> to, Message message) {
-        send(to, site.store().revision(), message);
+        send(to, site.store().revision(), message, false);
     }
 
     /// @param revision one at which the store held all updates in the message
-    void send(Optional<String> to, long revision, Message message) {
-        send(to, revision, message, false);
-    }
-
     /// @param asks whether the receiver is to send a heartbeat soon
     void send(Optional<String> to, long revision, Message message, boolean asks) {
         LinkReport link = new LinkReport(

@@ -43,7 +43,7 @@ final class MessageCodec {
             write(out, "at", envelope.at());
             out.writeNumberProperty("number", envelope.number());
             out.writeNumberProperty("time", envelope.wallMillis());
-            write(out, envelope.share());
+            writeWords(out, "share", envelope.share().prefixes());
             LinkCodec.write(out, envelope.link());
             switch (envelope.message()) {
                 case Message.Push push -> write(out, push);
@@ -66,7 +66,7 @@ final class MessageCodec {
                     watermark(in.required("at")),
                     number(in, "number"),
                     in.required("time").longValue(),
-                    new Share(Share.check(prefixes(in))),
+                    new Share(Share.check(words(in, "share"))),
                     LinkCodec.report(in),
                     message(in));
         } catch (JacksonException | InvalidRequestException | ArithmeticException e) {
@@ -81,7 +81,7 @@ final class MessageCodec {
                         number(in, "after"),
                         batch(in),
                         watermarks(in, "has"),
-                        list(in, "hears", JsonNode::stringValue),
+                        words(in, "hears"),
                         numbers(in, "rallies"),
                         numbers(in, "acks"));
             case "want" ->
@@ -165,13 +165,11 @@ final class MessageCodec {
     private static void write(JsonGenerator out, Message.UpdateBatch batch) {
         out.writeNumberProperty("through", batch.through());
         write(out, "omitted", batch.omitted());
-        writeHoles(out, batch.hasHoles());
+        writeFlag(out, "holes", batch.hasHoles());
         List<UpdatePart> parts = batch.parts();
-        write(
-                out,
-                "updates",
-                parts.stream().filter(it -> !UpdateTags.isNote(it.update())).toList(),
-                part -> write(out, part));
+        List<UpdatePart> updates =
+                parts.stream().filter(it -> !UpdateTags.isNote(it.update())).toList();
+        write(out, "updates", updates, part -> write(out, part));
         List<Integer> notes = IntStream.range(0, parts.size())
                 .filter(i -> UpdateTags.isNote(parts.get(i).update()))
                 .boxed()
@@ -187,10 +185,8 @@ final class MessageCodec {
             return;
         }
         Rank rank = note.update().rank();
-        write(
-                out.writeStringProperty("op", "settle"),
-                "key",
-                note.update().key().bytes());
+        out.writeStringProperty("op", "settle");
+        write(out, "key", note.update().key().bytes());
         out.writeStringProperty("site", rank.site()).writeNumberProperty("stamp", rank.stampMs());
         out.writeNumberProperty("revision", note.revision());
     }
@@ -205,22 +201,19 @@ final class MessageCodec {
         return new UpdatePart(UpdateTags.kept(put.update()), put.revision(), put.bytes(), put.offset(), put.length());
     }
 
-    /// Returns the updates of a batch, with each note at its index.
-    private static List<UpdatePart> parts(JsonNode in) {
+    /// Reads a batch, with each note at its index among the updates.
+    private static Message.UpdateBatch batch(JsonNode in) {
         List<UpdatePart> parts = new ArrayList<>(list(in, "updates", MessageCodec::part));
         for (JsonNode note : in.path("notes")) {
             parts.add(Math.clamp(number(note, "index"), 0, parts.size()), note(note));
         }
-        return parts;
+        return new Message.UpdateBatch(parts, number(in, "through"), watermarks(in, "omitted"), in.has("holes"));
     }
 
-    private static Message.UpdateBatch batch(JsonNode in) {
-        return new Message.UpdateBatch(parts(in), number(in, "through"), watermarks(in, "omitted"), in.has("holes"));
-    }
-
-    private static void writeHoles(JsonGenerator out, boolean hasHoles) {
-        if (hasHoles) {
-            out.writeBooleanProperty("holes", true);
+    /// Writes a flag if it is set.
+    static void writeFlag(JsonGenerator out, String name, boolean isSet) {
+        if (isSet) {
+            out.writeBooleanProperty(name, true);
         }
     }
 
@@ -275,12 +268,12 @@ final class MessageCodec {
 
     static byte[] encode(PeerCheckpoint checkpoint) {
         return object(out -> {
-            write(out, checkpoint.share());
+            writeWords(out, "share", checkpoint.share().prefixes());
             checkpoint.has().ifPresent(watermark -> write(out, "has", watermark));
             checkpoint.received().ifPresent(watermark -> write(out, "received", watermark));
             out.writeNumberProperty("since", checkpoint.since());
             out.writeNumberProperty("acknowledged", checkpoint.acknowledged());
-            writeHoles(out, checkpoint.hasHoles());
+            writeFlag(out, "holes", checkpoint.hasHoles());
             out.writeNumberProperty("rally", checkpoint.rollbackCounter().count());
             out.writeBooleanProperty("at_rest", checkpoint.rollbackCounter().isAtRest());
             LinkCodec.write(out, checkpoint.agreement());
@@ -290,7 +283,7 @@ final class MessageCodec {
     static PeerCheckpoint checkpoint(byte[] bytes) {
         JsonNode in = JSON.readTree(bytes);
         return new PeerCheckpoint(
-                new Share(prefixes(in)),
+                new Share(words(in, "share")),
                 watermark(in, "has"),
                 watermark(in, "received"),
                 number(in, "since"),
@@ -304,18 +297,14 @@ final class MessageCodec {
                 LinkCodec.agreement(in));
     }
 
-    private static void write(JsonGenerator out, Share share) {
-        writeWords(out, "share", share.prefixes());
-    }
-
     static void writeWords(JsonGenerator out, String name, List<String> words) {
         out.writeArrayPropertyStart(name);
         words.forEach(out::writeString);
         out.writeEndArray();
     }
 
-    private static List<String> prefixes(JsonNode in) {
-        return list(in, "share", JsonNode::stringValue);
+    private static List<String> words(JsonNode in, String name) {
+        return list(in, name, JsonNode::stringValue);
     }
 
     private static void write(JsonGenerator out, String name, Map<String, Watermark> watermarks) {

@@ -45,11 +45,10 @@ record Outflow(RangeSet keys) {
             while (open.isPresent() || !ranges.isEmpty()) {
                 open = open.or(() -> Optional.of(site.scan(ranges.removeFirst())));
                 Optional<Held> next = open.flatMap(UpdateScan::next);
-                if (next.isEmpty()) {
-                    close();
-                } else {
+                if (next.isPresent()) {
                     return next;
                 }
+                close();
             }
             return Optional.empty();
         }

@@ -1,6 +1,7 @@
 package dev.longboat.mesh;
 
 import dev.longboat.api.KeyRange;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -54,7 +55,7 @@ final class PeerState {
     private OptionalLong heardMillis = OptionalLong.empty();
 
     /// The number of the last message that has come from the other site.
-    private OptionalLong heardNumber = OptionalLong.empty();
+    private Optional<Long> heardNumber = Optional.empty();
 
     /// The number of the last message of this site that the other one has taken, if it says so.
     private Optional<Long> ack = Optional.empty();
@@ -110,8 +111,22 @@ final class PeerState {
         return checkpoint.has();
     }
 
+    boolean has(Watermark watermark) {
+        return has().filter(had -> had.covers(watermark)).isPresent();
+    }
+
     Agreement agreement() {
         return checkpoint.agreement();
+    }
+
+    /// The keys that both sites share.
+    Share share() {
+        return checkpoint.share();
+    }
+
+    /// Those to which this site confines the other one.
+    Optional<SiteGrants> grants() {
+        return agreement().ours().grants();
     }
 
     void agree(Agreement next) {
@@ -160,7 +175,7 @@ final class PeerState {
         heardMillis.ifPresent(last -> delay.note(nowMillis - last, envelope.wallMillis() - sentWallMillis, nowMillis));
         sentWallMillis = envelope.wallMillis();
         heardMillis = OptionalLong.of(nowMillis);
-        heardNumber = OptionalLong.of(envelope.number());
+        heardNumber = Optional.of(envelope.number());
         clockAheadMillis = envelope.wallMillis() - wallMillis;
         told = Optional.of(told.map(watermark -> watermark.then(envelope.at())).orElse(envelope.at()));
         if (!isBehind()) {
@@ -173,7 +188,7 @@ final class PeerState {
         return heardMillis.isPresent() && heardMillis.getAsLong() - delay.millis() >= millis;
     }
 
-    OptionalLong heardNumber() {
+    Optional<Long> heardNumber() {
         return heardNumber;
     }
 
@@ -234,11 +249,8 @@ final class PeerState {
     /// would look like a set-back.
     long rollbackCount() {
         RollbackCounter stored = saved.map(PeerCheckpoint::rollbackCounter).orElse(RollbackCounter.FIRST);
-        return stored.isAtRest()
-                ? stored.count()
-                : saving.filter(RollbackCounter::isAtRest)
-                        .orElse(rollbackCounter())
-                        .count();
+        RollbackCounter present = saving.filter(RollbackCounter::isAtRest).orElse(rollbackCounter());
+        return stored.isAtRest() ? stored.count() : present.count();
     }
 
     /// Notes that the rollback counter stands still, because one of the sites is silent.
@@ -253,7 +265,7 @@ final class PeerState {
 
     /// Notes that this site now has a watermark.
     void advance(Watermark watermark, long nowMillis) {
-        if (has().filter(old -> old.covers(watermark)).isEmpty()) {
+        if (!has(watermark)) {
             checkpoint = checkpoint.having(Optional.of(watermark));
             pause.reset();
         }
@@ -300,8 +312,7 @@ final class PeerState {
     }
 
     Comparison comparison() {
-        return comparison.orElseGet(
-                () -> new Comparison(Optional.empty(), checkpoint.share().ranges()));
+        return comparison.orElseGet(() -> new Comparison(Optional.empty(), share().ranges()));
     }
 
     void compared(Comparison next) {
@@ -371,9 +382,7 @@ final class PeerState {
 
     /// Whether this site has a revision of the epoch in which a message was written.
     private boolean has(Envelope envelope, long revision) {
-        return has().filter(watermark ->
-                        watermark.covers(new Watermark(envelope.at().epoch(), revision)))
-                .isPresent();
+        return has(new Watermark(envelope.at().epoch(), revision));
     }
 
     private static Message.Push push(Envelope envelope) {
@@ -390,8 +399,7 @@ final class PeerState {
 
     /// Whether the other site has told of a watermark that this one does not have.
     boolean isBehind() {
-        return told.isPresent()
-                && has().filter(watermark -> watermark.covers(told.get())).isEmpty();
+        return told.isPresent() && !has(told.get());
     }
 
     /// How many revisions of the other site this one lacks; empty when that is not known.
@@ -409,8 +417,11 @@ final class PeerState {
         return movedMillis;
     }
 
-    OptionalLong heardMillis() {
-        return heardMillis;
+    /// How long ago the other site was last heard; empty if it has not been in this epoch.
+    Optional<Duration> silence(long nowMillis) {
+        return heardMillis.isEmpty()
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(nowMillis - heardMillis.getAsLong()));
     }
 
     boolean isHeard(long nowMillis) {

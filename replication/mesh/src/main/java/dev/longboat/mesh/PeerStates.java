@@ -70,12 +70,9 @@ final class PeerStates {
                 KeyCursor saved = now.range(KeyRange.prefix(Keyspace.SITES, PREFIX), Order.ASCENDING)) {
             while (saved.next()) {
                 String name = saved.current().key().text().substring(PREFIX.length());
-                byName.put(
-                        name,
-                        new PeerState(
-                                name,
-                                MessageCodec.checkpoint(saved.current().value().bytes()),
-                                true));
+                PeerCheckpoint checkpoint =
+                        MessageCodec.checkpoint(saved.current().value().bytes());
+                byName.put(name, new PeerState(name, checkpoint, true));
             }
         }
     }
@@ -85,7 +82,7 @@ final class PeerStates {
         long salvaged = site.disowned();
         for (PeerState peerState : all()) {
             if (peerState.checkpoint().since() < salvaged) {
-                restart(peerState, peerState.checkpoint().share());
+                restart(peerState, peerState.share());
             }
         }
     }
@@ -121,7 +118,7 @@ final class PeerStates {
         heartbeatMillis = wantedHeartbeatMillis;
         all().stream()
                 .filter(it -> trusted.accepts(it.name()))
-                .forEach(it -> agree(it, it.checkpoint().share(), it.agreement().theirs()));
+                .forEach(it -> agree(it, it.share(), it.agreement().theirs()));
     }
 
     /// See [Publishers].
@@ -148,8 +145,7 @@ final class PeerStates {
     /// A site that has never been heard is sent no updates. It compares first.
     Outflow outflowTo(String name) {
         return find(name)
-                .map(it ->
-                        Outflow.under(it.agreement(), share.and(it.checkpoint().share())))
+                .map(it -> Outflow.under(it.agreement(), share.and(it.share())))
                 .orElseGet(() -> Outflow.toAll(Share.NONE));
     }
 
@@ -160,7 +156,7 @@ final class PeerStates {
         RangeSet offered = ofAnyLink(it ->
                         it.agreement().theirs().grants().map(SiteGrants::read).orElse(RangeSet.ALL))
                 .intersection(new RangeSet(share.ranges()));
-        RangeSet taken = ofAnyLink(it -> new RangeSet(it.checkpoint().share().ranges()));
+        RangeSet taken = ofAnyLink(it -> new RangeSet(it.share().ranges()));
         RangeSet writable = ofAnyLink(
                 it -> it.agreement().theirs().grants().map(SiteGrants::write).orElse(RangeSet.ALL));
         List<RangeSet> shared = List.of(offered, offered.intersection(taken), writable);
@@ -169,7 +165,7 @@ final class PeerStates {
         }
         Optional<Operation> change = site.sharing(offered.ranges(), taken.ranges(), writable.ranges());
         if (change.isPresent() && site.hasDropped()) {
-            all().forEach(it -> restart(it, it.checkpoint().share()));
+            all().forEach(it -> restart(it, it.share()));
             saveWith(Transaction.of(change.get(), site.disowning()), Map.of());
         } else if (change.isPresent()) {
             saveWith(Transaction.of(change.get()), Map.of());
@@ -185,17 +181,12 @@ final class PeerStates {
     /// Returns the state of the sender of a message. It begins anew if they share other keys now.
     PeerState of(Envelope envelope) {
         Share common = share.and(envelope.share());
-        PeerState peerState = byName.computeIfAbsent(
-                envelope.from(),
-                name -> new PeerState(
-                        name,
-                        PeerCheckpoint.first(common, site.store().revision())
-                                .under(new Agreement(
-                                        termsFor(Optional.of(name)),
-                                        envelope.link().terms(),
-                                        List.of(),
-                                        false)),
-                        false));
+        PeerState peerState = byName.computeIfAbsent(envelope.from(), name -> {
+            Agreement first =
+                    new Agreement(termsFor(Optional.of(name)), envelope.link().terms(), List.of(), false);
+            return new PeerState(
+                    name, PeerCheckpoint.first(common, site.store().revision()).under(first), false);
+        });
         peerState.reported(envelope);
         agree(peerState, common, peerState.report().terms());
         return peerState;
@@ -205,7 +196,7 @@ final class PeerStates {
         Agreement before = peerState.agreement();
         peerState.agree(new Agreement(
                 termsFor(Optional.of(peerState.name())), theirs, before.refused(), before.holdsLostWrites()));
-        if (!peerState.checkpoint().share().equals(common) || !before.carriesTheSame(peerState.agreement())) {
+        if (!peerState.share().equals(common) || !before.carriesTheSame(peerState.agreement())) {
             restart(peerState, common);
         }
     }
@@ -232,7 +223,7 @@ final class PeerStates {
     /// those out of their messages, trusting that this site would get them from there. So it gives
     /// up all its watermarks, and compares with everybody (ME3).
     void setBack(PeerState peerState) {
-        restart(peerState, peerState.checkpoint().share());
+        restart(peerState, peerState.share());
         if (!peerState.agreement().isConfined()) { // Nothing is left out for the watermark of such a link.
             all().forEach(PeerState::doubt);
         }
@@ -250,7 +241,7 @@ final class PeerStates {
         for (PeerState peerState : all()) {
             operations.add(saving(
                     peerState,
-                    PeerCheckpoint.first(peerState.checkpoint().share(), revision)
+                    PeerCheckpoint.first(peerState.share(), revision)
                             .rallying(peerState.rollbackCounter().interrupted())
                             .under(peerState.agreement())));
         }
@@ -259,27 +250,24 @@ final class PeerStates {
 
     /// Returns the count of each [RollbackCounter]. Sites that are not heard need theirs most.
     Map<String, Long> rollbackCounts() {
-        Map<String, Long> counts = new TreeMap<>();
-        all().forEach(peerState -> counts.put(peerState.name(), peerState.rollbackCount()));
-        return counts;
+        return bySite(peerState -> Optional.of(peerState.rollbackCount()));
     }
 
     /// Returns the number of the last message of each site that has been heard in this epoch.
     Map<String, Long> acks() {
-        Map<String, Long> acks = new TreeMap<>();
-        all().forEach(peerState -> peerState.heardNumber().ifPresent(number -> acks.put(peerState.name(), number)));
-        return acks;
+        return bySite(PeerState::heardNumber);
     }
 
     /// The watermarks that this site has of the sites that it has heard in this epoch. A saved
     /// watermark of any other may stand for fewer keys than are shared now.
     Map<String, Watermark> watermarks() {
-        Map<String, Watermark> watermarks = new TreeMap<>();
-        all().stream()
-                .filter(peerState -> peerState.heardMillis().isPresent())
-                .forEach(peerState ->
-                        peerState.has().ifPresent(watermark -> watermarks.put(peerState.name(), watermark)));
-        return watermarks;
+        return bySite(peerState -> peerState.heardNumber().isPresent() ? peerState.has() : Optional.empty());
+    }
+
+    private <T> Map<String, T> bySite(Function<PeerState, Optional<T>> value) {
+        Map<String, T> values = new TreeMap<>();
+        all().forEach(peerState -> value.apply(peerState).ifPresent(it -> values.put(peerState.name(), it)));
+        return values;
     }
 
     /// Returns the names of the sites that have been heard lately.

@@ -23,6 +23,20 @@ public record PeerStatus(
         Duration clockAhead,
         Share share,
         LinkStatus link) {
+    /// @param written the newest revision that the site may still have to get from here
+    static PeerStatus of(PeerState peer, long written, long nowMillis) {
+        return new PeerStatus(
+                peer.name(),
+                peer.silence(nowMillis),
+                peer.isDeaf(),
+                peer.checkpoint().hasHoles(),
+                peer.revisionsBehind(),
+                Math.max(0, written - peer.checkpoint().acknowledged()),
+                Duration.ofMillis(peer.clockAheadMillis()),
+                peer.share(),
+                LinkStatus.of(peer));
+    }
+
     /// Returns the status of a site that has been introduced, and was never heard.
     static PeerStatus unheard(String name, long waiting, Optional<SiteGrants> granted) {
         return new PeerStatus(
@@ -48,10 +62,8 @@ public record PeerStatus(
     }
 
     public State state() {
-        if (isDeaf
-                || silence.filter(it -> it.toMillis()
-                                < PeerState.silenceMillis(link.heartbeat().toMillis()))
-                        .isEmpty()) {
+        long silenceMillisMax = PeerState.silenceMillis(link.heartbeat().toMillis());
+        if (isDeaf || silence.isEmpty() || silence.get().toMillis() >= silenceMillisMax) {
             return State.OUT_OF_REACH;
         }
         return behind.equals(OptionalLong.of(0)) && waiting == 0 ? State.IN_STEP : State.CATCHING_UP;

@@ -51,10 +51,8 @@ final class Publishers {
         long revision = context.site().store().revision();
         boolean isDirect = peerStates.isDirect();
         broadcast = isDirect ? Optional.empty() : broadcast.or(() -> Optional.of(toAll(revision)));
-        greetedMillis
-                .entrySet()
-                .removeIf(it -> it.getValue() < context.millis()
-                        || peerStates.find(it.getKey()).isPresent());
+        greetedMillis.values().removeIf(until -> until < context.millis());
+        greetedMillis.keySet().removeIf(name -> peerStates.find(name).isPresent());
         Set<String> names = new HashSet<>(greetedMillis.keySet());
         names.addAll(isDirect ? peerStates.trust().introduced() : Set.of());
         peerStates.all().stream()
@@ -68,9 +66,8 @@ final class Publishers {
                     peerStates.find(name).map(it -> it.checkpoint().since()).orElse(0L);
             Direct known = direct.get(name);
             if (known == null || known.since() != since || !known.outflow().equals(outflow)) {
-                direct.put(
-                        name,
-                        new Direct(new UpdatePublisher(context, Optional.of(name), outflow, revision), outflow, since));
+                UpdatePublisher publisher = new UpdatePublisher(context, Optional.of(name), outflow, revision);
+                direct.put(name, new Direct(publisher, outflow, since));
             }
         }
         return Stream.concat(broadcast.stream(), direct.values().stream().map(Direct::publisher))

@@ -47,7 +47,7 @@ final class PullCursor implements AutoCloseable {
     /// on with its key in a new cursor.
     boolean mustEnd() {
         return context.millis() - askedMillis > IDLE_MILLIS_MAX
-                || batcher.filter(UpdateBatcher::isInTheWay).isPresent();
+                || batcher.filter(it -> it.source().isInTheWay()).isPresent();
     }
 
     /// Whether more pages are to come.
@@ -72,7 +72,7 @@ final class PullCursor implements AutoCloseable {
     /// ([PeerCheckpoint#isWhole]).
     private void send(Message.PullPage page) {
         if (page.outcome() == Message.Outcome.DONE && request.query() instanceof Message.Follow) {
-            context.send(Optional.of(requester), page.batch().through(), page);
+            context.send(Optional.of(requester), page.batch().through(), page, false);
         } else {
             context.send(Optional.of(requester), page);
         }
@@ -98,22 +98,16 @@ final class PullCursor implements AutoCloseable {
                 batcher = Optional.of(new UpdateBatcher(context.site(), source(), outflow, 0));
             }
             UpdateBatcher open = batcher.orElseThrow();
-            open.oneOf(others + 1);
+            open.source().oneOf(others + 1);
             Message.UpdateBatch batch =
                     open.take(Math.clamp(request.bytes(), 1, context.limits().pageBytesMax()));
-            return new Message.PullPage(
-                    request.pull(),
-                    number,
-                    request.page(),
-                    batch,
-                    open.isDrained() ? Message.Outcome.DONE : Message.Outcome.MORE);
+            Message.Outcome outcome = open.isDrained() ? Message.Outcome.DONE : Message.Outcome.MORE;
+            return new Message.PullPage(request.pull(), number, request.page(), batch, outcome);
         } catch (RevisionException e) {
             // The reason FORGOTTEN is about one version, which a new pull will not meet again. The
             // other reasons are about the revision at which the pull stands.
-            return end(
-                    e.reason() == RevisionException.Reason.FORGOTTEN
-                            ? Message.Outcome.GIVEN_UP
-                            : Message.Outcome.TOO_OLD);
+            boolean isForgotten = e.reason() == RevisionException.Reason.FORGOTTEN;
+            return end(isForgotten ? Message.Outcome.GIVEN_UP : Message.Outcome.TOO_OLD);
         }
     }
 
@@ -159,6 +153,6 @@ final class PullCursor implements AutoCloseable {
 
     @Override
     public void close() {
-        batcher.ifPresent(UpdateBatcher::close);
+        batcher.ifPresent(it -> it.source().close());
     }
 }

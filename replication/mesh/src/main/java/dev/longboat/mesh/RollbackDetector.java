@@ -30,10 +30,8 @@ final class RollbackDetector {
     /// @throws EpochEndedException when this site has been set back
     void check(PeerState peerState, Message.Push push) {
         long heard = push.rollbackCounts().getOrDefault(context.site().name(), 0L);
-        boolean isShown = false;
-        if (!peerState.rollbackCounter().isOutrunBy(heard) || !mayNameItsMarkLater(peerState, push)) {
-            isShown = answer(peerState, heard, push.has());
-        }
+        boolean answersNow = !peerState.rollbackCounter().isOutrunBy(heard) || !mayNameItsMarkLater(peerState, push);
+        boolean isShown = answersNow && answer(peerState, heard, push.has());
         disownIf(isShown || hasUnlentMark(peerState, push.has()), peerState);
     }
 

@@ -109,13 +109,9 @@ public record SiteStatus(
         if (peers.isEmpty()) {
             return "Connected to the broker, and no other site is known.";
         }
-        return behind.isEmpty()
-                ? "In step with "
-                        + (peers.size() > NAMES_MAX
-                                ? "all " + peers.size() + " other sites"
-                                : names(PeerStatus.State.IN_STEP))
-                        + "."
-                : "Catching up with " + behind + ".";
+        String inStep =
+                peers.size() > NAMES_MAX ? "all " + peers.size() + " other sites" : names(PeerStatus.State.IN_STEP);
+        return behind.isEmpty() ? "In step with " + inStep + "." : "Catching up with " + behind + ".";
     }
 
     private String remarks() {

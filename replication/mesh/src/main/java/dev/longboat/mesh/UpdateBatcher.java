@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /// Cuts the updates of an [UpdateSource] into batches. A batch may be allowed to grow until a
 /// revision ends. Long values go in parts, so memory does not grow with them. Confined to the
 /// thread `mesh`.
-final class UpdateBatcher implements AutoCloseable {
+final class UpdateBatcher {
     private static final System.Logger LOGGER = System.getLogger("dev.longboat.mesh.Outflow");
     private static final byte[] NOTHING = {};
 
@@ -46,9 +46,9 @@ final class UpdateBatcher implements AutoCloseable {
         this.overhangBytesMax = overhangBytesMax;
     }
 
-    /// See [UpdateSource#oneOf].
-    void oneOf(int count) {
-        source.oneOf(count);
+    /// The source is borrowed, so whoever has made this batcher closes it.
+    UpdateSource source() {
+        return source;
     }
 
     /// Returns the next batch.
@@ -144,14 +144,5 @@ final class UpdateBatcher implements AutoCloseable {
     /// Whether the last batch has taken all that there was.
     boolean isDrained() {
         return waiting.isEmpty() && source.isDrained();
-    }
-
-    boolean isInTheWay() {
-        return source.isInTheWay();
-    }
-
-    @Override
-    public void close() {
-        source.close();
     }
 }

@@ -99,8 +99,7 @@ final class UpdateMerger implements AutoCloseable {
     private void mend(UpdatePart part) {
         Update update = part.update();
         if (isShared.test(update.key())
-                && peerState.agreement().ours().grants().stream()
-                        .allMatch(it -> it.read().contains(update.key()))) {
+                && peerState.grants().stream().allMatch(it -> it.read().contains(update.key()))) {
             context.site().mend(update, part.bytes());
         }
     }
@@ -123,10 +122,9 @@ final class UpdateMerger implements AutoCloseable {
             commitInOrder(transactions.subList(1, transactions.size() - 1));
         }
         if (!transactions.isEmpty()) {
-            context.peerStates()
-                    .saveWith(
-                            transactions.getLast(),
-                            watermark.map(it -> Map.of(peerState, it)).orElse(Map.of()));
+            Map<PeerState, Watermark> reached =
+                    watermark.map(it -> Map.of(peerState, it)).orElse(Map.of());
+            context.peerStates().saveWith(transactions.getLast(), reached);
         }
     }
 

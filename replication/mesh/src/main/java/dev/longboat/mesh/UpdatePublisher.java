@@ -147,7 +147,7 @@ final class UpdatePublisher {
             }
             try {
                 Message.UpdateBatch batch = batcher.take(context.limits().pushBytes());
-                bytes += batch.parts().stream().mapToLong(UpdatePart::size).sum();
+                bytes += batch.size();
                 hasMore = tell(batch);
             } catch (StoreException _) { // Whoever pulls these updates will meet the reason.
                 skip();
