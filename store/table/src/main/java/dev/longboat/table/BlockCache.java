@@ -42,21 +42,15 @@ public final class BlockCache implements Closeable {
 
     /// @param bytesMax the most native memory to use; below 1 MiB nothing is cached
     public BlockCache(long bytesMax) {
-        this(bytesMax, new SlabCache(0));
+        this(bytesMax, 0, new SlabCache(0));
     }
 
     /// Makes a cache that also keeps blocks of rows in the memory of another, while that one does
     /// not need it. So a store of short values, which lie in the rows, can use the memory for long
     /// ones.
     ///
-    /// @param lender an empty cache, which is closed after this one
-    public BlockCache(long bytesMax, SlabCache lender) {
-        this(bytesMax, 0, lender);
-    }
-
-    /// Makes a cache like [#BlockCache(long, SlabCache)] of which a part lies on the heap.
-    ///
     /// @param filterBytesMax how much of `bytesMax` is for filters on the heap
+    /// @param lender an empty cache, which is closed after this one
     public BlockCache(long bytesMax, long filterBytesMax, SlabCache lender) {
         this.slabs = new SlabCache(bytesMax - filterBytesMax);
         this.borrowed = lender.lend();

@@ -244,7 +244,6 @@ final class BlockCursor {
         return isBefore(target);
     }
 
-    /// Compares the key of the row with `other`.
     int compareKey(byte[] other) {
         return Arrays.compareUnsigned(keyBytes, 0, keyLength, other, 0, other.length);
     }

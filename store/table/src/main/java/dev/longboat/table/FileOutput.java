@@ -10,20 +10,22 @@ import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 
-/// Appends to a new file through one large buffer. The bytes go through the page cache, where the
-/// next look-ups and merges find them. Each buffer is synced at once, so that a commit never waits
-/// behind more than one of them.
+/// Appends the sections of a new table to its file, through one large buffer. The bytes go through
+/// the page cache, where the next look-ups and merges find them. Each buffer is synced at once, so
+/// that a commit never waits behind more than one of them.
 ///
 /// Lifetime: owns the file and the buffer. Confined to one thread at a time.
 final class FileOutput implements Closeable {
     private final DiskFile file;
+    private final TableIdentity identity;
     private final Arena bufferArena = Arena.ofShared();
     private final ByteBuffer buffer;
     private long written;
     private boolean closed;
 
-    FileOutput(DiskFile file, int bufferBytes) {
+    FileOutput(DiskFile file, TableIdentity identity, int bufferBytes) {
         this.file = file;
+        this.identity = identity;
         this.buffer = AlignedBuffers.allocate(bufferArena, bufferBytes);
     }
 
@@ -35,6 +37,21 @@ final class FileOutput implements Closeable {
     /// The number of bytes that are in the file already.
     long written() {
         return written;
+    }
+
+    /// Writes the block that `builder` has built as a section, and empties the builder.
+    Span write(BlockBuilder builder) throws IOException {
+        int length = builder.finish();
+        Span span = write(builder.array(), length);
+        builder.reset();
+        return span;
+    }
+
+    /// Appends a section. The checksum in its span also covers its offset (T4).
+    Span write(byte[] bytes, int length) throws IOException {
+        long offset = position();
+        append(bytes, length);
+        return new Span(offset, length, identity.checksum(offset, bytes, length));
     }
 
     void append(byte[] bytes, int length) throws IOException {

@@ -21,7 +21,7 @@ final class IndexWriter {
     /// common size and keys have only one level above the partitions.
     private static final int UPPER_FACTOR = 16;
 
-    private final SectionOutput output;
+    private final FileOutput output;
     private final TableOptions options;
     private final Node partition = new Node();
     private final List<Node> upper = new ArrayList<>(List.of(new Node()));
@@ -29,7 +29,7 @@ final class IndexWriter {
     private long[] hashes = new long[1024];
     private int hashCount;
 
-    IndexWriter(SectionOutput output, TableOptions options) {
+    IndexWriter(FileOutput output, TableOptions options) {
         this.output = output;
         this.options = options;
     }

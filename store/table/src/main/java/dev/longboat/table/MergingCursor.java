@@ -168,15 +168,11 @@ public final class MergingCursor implements RowCursor {
             }
             RowCursor input = inputs[i];
             input.seek(key, revision);
-            if (!descending && !(input.valid() && isAt(input, key, revision))) {
+            if (!descending && !(input.valid() && compare(input, key, revision) == 0)) {
                 input.seekBefore(key, revision);
             }
         }
         gather(!descending);
-    }
-
-    private static boolean isAt(RowCursor input, byte[] key, long revision) {
-        return input.revision() == revision && Arrays.equals(input.key(), key);
     }
 
     /// Builds the heap again from the inputs that are valid.
@@ -254,11 +250,6 @@ public final class MergingCursor implements RowCursor {
         return heap[0];
     }
 
-    private RowCursor top() {
-        requireValid();
-        return inputs[heap[0]];
-    }
-
     @Override
     public byte[] key() {
         return keys[source()];
@@ -271,22 +262,22 @@ public final class MergingCursor implements RowCursor {
 
     @Override
     public long ordinal() {
-        return top().ordinal();
+        return inputs[source()].ordinal();
     }
 
     @Override
     public long stamp() {
-        return top().stamp();
+        return inputs[source()].stamp();
     }
 
     @Override
     public ByteBuffer payload() {
-        return top().payload();
+        return inputs[source()].payload();
     }
 
     @Override
     public <T> T decode(RowDecoder<T> decoder) {
-        return top().decode(decoder);
+        return inputs[source()].decode(decoder);
     }
 
     @Override

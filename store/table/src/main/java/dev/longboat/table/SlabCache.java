@@ -116,12 +116,8 @@ public final class SlabCache implements Closeable {
         }
         this.pages = new SlabPage[(int) (bytesMax / SlabPage.BYTES)];
         this.stripes = new SlabStripe[pages.length == 0 ? 1 : 1 << STRIPE_BITS];
-        for (int i = 0; i < stripes.length; i++) {
-            stripes[i] = new SlabStripe(pages);
-        }
-        for (int i = 0; i < CLASS_COUNT; i++) {
-            classes[i] = new SlabClass();
-        }
+        Arrays.setAll(stripes, _ -> new SlabStripe(pages));
+        Arrays.setAll(classes, _ -> new SlabClass());
     }
 
     /// Returns another cache, which may use most of this one's memory while this one has taken

@@ -91,21 +91,10 @@ public final class Table implements Closeable {
         byte[] last = new byte[FooterLayout.BYTES];
         file.readFully(ByteBuffer.wrap(last), fileBytes - FooterLayout.BYTES);
         Footer footer = FooterLayout.decode(last, fileBytes, identity);
-        TableFile sections = new TableFile(file, identity, footer, cache);
+        TableFile sections = new TableFile(file, identity, footer, cache, null);
         TableFacts facts = TableFacts.decode(
                 sections.read(footer.facts()), identity.file(), footer.facts().offset());
-        return new Table(
-                sections,
-                new TableSummary(
-                        identity.tableId(),
-                        footer.rows(),
-                        fileBytes,
-                        facts.firstKey(),
-                        facts.lastKey(),
-                        footer.revisionMin(),
-                        footer.revisionMax(),
-                        facts.bytesPerSegment(),
-                        FooterLayout.crc32c(last)));
+        return new Table(sections, TableSummary.of(identity, footer, facts, FooterLayout.crc32c(last)));
     }
 
     /// Lets a table from [#openCached] read the file that has its name now, which must be a copy of
@@ -150,18 +139,13 @@ public final class Table implements Closeable {
 
     /// Begins a search for keys. It pins the table until it is closed.
     public TableSearch search() {
-        return search(file);
+        return new TableSearch(this, file);
     }
 
     /// Begins a search that never reads the disk, for threads that must not wait. It throws
     /// [NotCachedException] when something that is needed for an answer is not in memory.
     public TableSearch searchInMemory() {
-        return search(memory);
-    }
-
-    private TableSearch search(TableFile source) {
-        pin();
-        return new TableSearch(this, source);
+        return new TableSearch(this, memory);
     }
 
     /// Returns the newest row of `key` whose revision is at most `revision`.
@@ -172,24 +156,12 @@ public final class Table implements Closeable {
     /// Returns the newest row of `key` whose three clocks do not exceed these bounds.
     /// [Long#MAX_VALUE] leaves a clock without a bound.
     public Optional<TableRow> find(byte[] key, long revision, long ordinal, long stamp) throws IOException {
-        return find(file, new Target(key, revision, ordinal, stamp));
-    }
-
-    /// Does the same as [#find(byte[], long)], but never reads the disk. It is for threads that
-    /// must not wait.
-    ///
-    /// @throws NotCachedException when something that is needed for the answer is not in memory
-    public Optional<TableRow> findInMemory(byte[] key, long revision) throws IOException {
-        return find(memory, new Target(key, revision, Long.MAX_VALUE, Long.MAX_VALUE));
-    }
-
-    private Optional<TableRow> find(TableFile source, Target target) throws IOException {
-        if (!summary.spans(target.key())) {
+        if (!summary.spans(key)) {
             return Optional.empty();
         }
-        try (TableSearch search = search(source)) {
-            return search.mayContain(target.key(), TableSearch.hash(target.key()))
-                    ? Optional.ofNullable(search.read(target, Table::copy))
+        try (TableSearch search = search()) {
+            return search.mayContain(key, TableSearch.hash(key))
+                    ? Optional.ofNullable(search.read(new Target(key, revision, ordinal, stamp), Table::copy))
                     : Optional.empty();
         }
     }
@@ -248,10 +220,8 @@ public final class Table implements Closeable {
         if (file.filters() != null || !file.hasRoomForFilters(filterBytes)) {
             return;
         }
-        pin();
-        BlockScratch scratch = file.borrow();
-        try {
-            IndexWalk partitions = new IndexWalk(file, scratch, file.partitionLevel() - 1, Interest.ALL);
+        try (TableSearch pinned = search()) {
+            IndexWalk partitions = new IndexWalk(file, pinned.scratch(), file.partitionLevel() - 1, Interest.ALL);
             filterBytes = TableFilters.heapBytes(partitions);
             if (file.hasRoomForFilters(filterBytes)) {
                 TableFilters.read(file, partitions, wanted).ifPresent(read -> file.keepFilters(read, filterBytes));
@@ -259,9 +229,6 @@ public final class Table implements Closeable {
         } catch (IOException e) {
             filterBytes = Long.MAX_VALUE / 2;
             throw e;
-        } finally {
-            file.release(scratch);
-            release();
         }
     }
 
@@ -271,16 +238,11 @@ public final class Table implements Closeable {
     /// @param wanted is asked before each partition, which covers about 400 KiB of rows; loading
     ///     stops when it says no
     public void loadIndex(BooleanSupplier wanted) throws IOException {
-        pin();
-        BlockScratch scratch = file.borrow();
-        try {
-            IndexWalk partitions = new IndexWalk(file, scratch, file.partitionLevel() - 1, Interest.ALL);
+        try (TableSearch pinned = search()) {
+            IndexWalk partitions = new IndexWalk(file, pinned.scratch(), file.partitionLevel() - 1, Interest.ALL);
             for (partitions.seekFirst(); partitions.valid() && wanted.getAsBoolean(); partitions.next()) {
                 file.loadFilter(partitions.span(IndexLayout.FILTER), partitions.span(IndexLayout.BELOW));
             }
-        } finally {
-            file.release(scratch);
-            release();
         }
     }
 
@@ -288,17 +250,12 @@ public final class Table implements Closeable {
     ///
     /// @param wanted is asked before each block; loading stops when it says no
     public void loadBlocks(BooleanSupplier wanted) throws IOException {
-        pin();
-        BlockScratch scratch = file.borrow();
-        try {
+        try (TableSearch pinned = search()) {
             ReadAhead ahead = file.readAhead();
-            IndexWalk blocks = new IndexWalk(file, scratch, file.partitionLevel(), Interest.ALL);
+            IndexWalk blocks = new IndexWalk(file, pinned.scratch(), file.partitionLevel(), Interest.ALL);
             for (blocks.seekFirst(); blocks.valid() && wanted.getAsBoolean(); blocks.next()) {
-                file.loadBlock(blocks.span(IndexLayout.BELOW), scratch.block, ahead);
+                file.loadBlock(blocks.span(IndexLayout.BELOW), pinned.scratch().block, ahead);
             }
-        } finally {
-            file.release(scratch);
-            release();
         }
     }
 
@@ -310,28 +267,24 @@ public final class Table implements Closeable {
     /// Returns a new cursor over the rows of interest, and some others. It pins the table until it
     /// is closed.
     public RowCursor cursor(Interest interest) {
-        pin();
-        return new TableCursor(this, file.borrow(), interest, null);
+        return new TableCursor(this, interest, null);
     }
 
     /// Returns a cursor like [#cursor(Interest)] that does not use the cache for blocks of rows.
     public RowCursor uncachedCursor(Interest interest) {
-        pin();
-        return new TableCursor(this, file.borrow(), interest, file.readAhead(0));
+        return new TableCursor(this, interest, file.readAhead(0));
     }
 
     /// Returns a cursor like [#cursor(Interest)] that passes by damaged blocks of rows while it
     /// ascends, and tells a listener of them.
     public RowCursor salvage(Interest interest, Consumer<DamagedFileException> passed) {
-        pin();
-        return new TableCursor(this, file.borrow(), interest, null).passing(passed);
+        return new TableCursor(this, interest, null).passing(passed);
     }
 
     /// Returns a new cursor on the row before which the table has this many others. It is not valid
     /// if there is no such row. It pins the table until it is closed.
     public RowCursor cursorAt(long row) throws IOException {
-        pin();
-        TableCursor rows = new TableCursor(this, file.borrow(), Interest.ALL, null);
+        TableCursor rows = new TableCursor(this, Interest.ALL, null);
         try {
             rows.seekRow(row);
             return rows;
@@ -345,8 +298,7 @@ public final class Table implements Closeable {
     /// at a time, and does not use the cache for blocks of rows. It pins the table until it is
     /// closed.
     public RowCursor scan() {
-        pin();
-        return new TableCursor(this, file.borrow(), Interest.ALL, file.readAhead());
+        return new TableCursor(this, Interest.ALL, file.readAhead());
     }
 
     /// Reads every byte of the file from the device and checks everything that can be checked:
@@ -418,7 +370,7 @@ public final class Table implements Closeable {
         return file;
     }
 
-    private void pin() {
+    void pin() {
         if (!pins.pin()) {
             throw new IllegalStateException(file.name() + ": the table is closed");
         }

@@ -29,12 +29,12 @@ final class TableCursor implements RowCursor {
     /// Is told of the damaged blocks that are passed by; null if they are not.
     private @Nullable Consumer<DamagedFileException> passed;
 
-    /// @param table pinned for this cursor
     /// @param ahead reads the blocks of rows without the cache; null to read them through the cache
-    TableCursor(Table table, BlockScratch scratch, Interest interest, @Nullable ReadAhead ahead) {
+    TableCursor(Table table, Interest interest, @Nullable ReadAhead ahead) {
+        table.pin();
         this.table = table;
         this.file = table.file();
-        this.scratch = scratch;
+        this.scratch = file.borrow();
         this.index = new IndexWalk(file, scratch, file.partitionLevel(), interest);
         this.block = scratch.block;
         this.ahead = ahead;
@@ -153,8 +153,7 @@ final class TableCursor implements RowCursor {
 
     @Override
     public void next() throws IOException {
-        requireValid();
-        block.next();
+        row().next();
         if (!block.valid()) {
             nextBlock();
         }
@@ -197,8 +196,7 @@ final class TableCursor implements RowCursor {
 
     @Override
     public void previous() throws IOException {
-        requireValid();
-        block.previous();
+        row().previous();
         if (!block.valid()) {
             leaveFences();
             index.previous();
@@ -225,10 +223,12 @@ final class TableCursor implements RowCursor {
         }
     }
 
-    private void requireValid() {
+    /// Returns the cursor in the block, which must be on a row.
+    private BlockCursor row() {
         if (!valid()) {
             throw new IllegalStateException(file.name() + ": the cursor stands on no row");
         }
+        return block;
     }
 
     @Override
@@ -238,38 +238,32 @@ final class TableCursor implements RowCursor {
 
     @Override
     public byte[] key() {
-        requireValid();
-        return block.key();
+        return row().key();
     }
 
     @Override
     public long revision() {
-        requireValid();
-        return block.revision();
+        return row().revision();
     }
 
     @Override
     public long ordinal() {
-        requireValid();
-        return block.ordinal();
+        return row().ordinal();
     }
 
     @Override
     public long stamp() {
-        requireValid();
-        return block.stamp();
+        return row().stamp();
     }
 
     @Override
     public ByteBuffer payload() {
-        requireValid();
-        return block.payload();
+        return row().payload();
     }
 
     @Override
     public <T> T decode(RowDecoder<T> decoder) {
-        requireValid();
-        return block.decode(decoder);
+        return row().decode(decoder);
     }
 
     @Override

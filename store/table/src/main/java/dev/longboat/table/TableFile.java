@@ -7,6 +7,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,11 +43,7 @@ final class TableFile {
         void of(TableFile sections) throws IOException;
     }
 
-    TableFile(DiskFile file, TableIdentity identity, Footer footer, BlockCache cache) {
-        this(file, identity, footer, cache, null);
-    }
-
-    private TableFile(DiskFile file, TableIdentity identity, Footer footer, BlockCache cache, @Nullable Disk device) {
+    TableFile(DiskFile file, TableIdentity identity, Footer footer, BlockCache cache, @Nullable Disk device) {
         this.device = device;
         this.file = file;
         this.identity = identity;
@@ -106,7 +103,7 @@ final class TableFile {
             return;
         }
         try (DiskFile direct = device.openToRead(name())) {
-            reading.of(new TableFile(direct, identity, footer, cache));
+            reading.of(new TableFile(direct, identity, footer, cache, null));
         }
     }
 
@@ -328,8 +325,7 @@ final class TableFile {
         byte[] both = new byte[length];
         readFully(filter.offset(), both, length);
         verify(filter, both, filter.length());
-        byte[] index = new byte[partition.length()];
-        System.arraycopy(both, filter.length(), index, 0, index.length);
+        byte[] index = Arrays.copyOfRange(both, filter.length(), length);
         verify(partition, index, index.length);
         requireFilter(filter, both);
         if (filters() == null) {
@@ -376,8 +372,7 @@ final class TableFile {
     private void check(long offset, int length) throws DamagedFileException {
         long end = footer.fileBytes() - FooterLayout.BYTES;
         if (offset < HeaderLayout.BYTES || length <= 0 || offset > end - length) {
-            throw new DamagedFileException(
-                    identity.file(), offset, "a section of " + length + " bytes outside of " + end);
+            throw new DamagedFileException(name(), offset, "a section of " + length + " bytes outside of " + end);
         }
     }
 
@@ -389,10 +384,8 @@ final class TableFile {
     private void readVerified(Span span, byte[] bytes, ReadAhead ahead) throws IOException {
         try {
             ahead.read(span.offset(), bytes, span.length());
-        } catch (EOFException cut) {
-            throw reported(ended(span.offset(), span.length(), cut));
         } catch (IOException e) {
-            throw reported(e);
+            throw reportedRead(span.offset(), span.length(), e);
         }
         verify(span, bytes, span.length());
     }
@@ -419,17 +412,18 @@ final class TableFile {
         }
         try {
             file.readFully(ByteBuffer.wrap(bytes, 0, length), offset);
-        } catch (EOFException cut) {
-            throw reported(ended(offset, length, cut));
         } catch (IOException e) {
-            throw reported(e);
+            throw reportedRead(offset, length, e);
         }
     }
 
-    private DamagedFileException ended(long offset, int length, EOFException cut) {
+    private IOException reportedRead(long offset, int length, IOException failure) {
+        if (!(failure instanceof EOFException)) {
+            return reported(failure);
+        }
         DamagedFileException damaged =
-                new DamagedFileException(identity.file(), offset, "the file ends within a section of " + length);
-        damaged.initCause(cut);
-        return damaged;
+                new DamagedFileException(name(), offset, "the file ends within a section of " + length);
+        damaged.initCause(failure);
+        return reported(damaged);
     }
 }

@@ -20,11 +20,17 @@ public final class TableSearch implements AutoCloseable {
 
     /// The number of the partition whose filter on the heap was asked last; -1 if none was.
     private int partition = -1;
-    /// @param table pinned for this search
+
     TableSearch(Table table, TableFile file) {
+        table.pin();
         this.table = table;
         this.file = file;
         this.scratch = file.borrow();
+    }
+
+    /// The buffers of this search, for other walks through the table that it pins.
+    BlockScratch scratch() {
+        return scratch;
     }
 
     /// Returns the hash by which the filters of all tables know a key.

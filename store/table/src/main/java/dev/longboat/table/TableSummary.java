@@ -3,7 +3,6 @@ package dev.longboat.table;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /// What is known about a table without reading its rows. Immutable.
@@ -32,8 +31,20 @@ public record TableSummary(
     public TableSummary {
         firstKey = firstKey.clone();
         lastKey = lastKey.clone();
-        SortedMap<Integer, Long> copy = new TreeMap<>(bytesPerSegment);
-        bytesPerSegment = Collections.unmodifiableSortedMap(copy);
+        bytesPerSegment = Collections.unmodifiableSortedMap(new TreeMap<>(bytesPerSegment));
+    }
+
+    static TableSummary of(TableIdentity identity, Footer footer, TableFacts facts, int footerCrc32c) {
+        return new TableSummary(
+                identity.tableId(),
+                footer.rows(),
+                footer.fileBytes(),
+                facts.firstKey(),
+                facts.lastKey(),
+                footer.revisionMin(),
+                footer.revisionMax(),
+                facts.bytesPerSegment(),
+                footerCrc32c);
     }
 
     @Override

@@ -98,10 +98,7 @@ final class TableSurvey {
             if (level < levels) {
                 descend(below, level + 1, rows);
             } else if (open(below, block)) {
-                endGap(block.key());
-                blocks.add(below);
-                block.seekLast();
-                reachedKey = block.key();
+                take(below);
             } else {
                 fault(below, "a block of " + rows.rows() + " rows");
                 missing = missing.with(rows);
@@ -133,10 +130,7 @@ final class TableSurvey {
                 missing = missing.with(lacking);
             }
             reopen(span, block);
-            endGap(block.key());
-            blocks.add(span);
-            block.seekLast();
-            reachedKey = block.key();
+            take(span);
         }
         missing = missing.with(lacking);
     }
@@ -150,6 +144,14 @@ final class TableSurvey {
         }
         block.seekFirst();
         return isIndex;
+    }
+
+    /// Takes the open block as the next one.
+    private void take(Span span) throws DamagedFileException {
+        endGap(block.key());
+        blocks.add(span);
+        block.seekLast();
+        reachedKey = block.key();
     }
 
     private void endGap(byte[] nextKey) {

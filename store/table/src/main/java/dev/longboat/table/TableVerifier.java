@@ -69,7 +69,7 @@ final class TableVerifier {
                 found = checksRows ? verifyBlock(below, filter) : Contents.NONE;
             } else if (level == file.partitionLevel() - 1) {
                 Span filterSpan = index.span(IndexLayout.FILTER);
-                found = verifyIndex(below, level + 1, filter(filterSpan));
+                found = verifyIndex(below, level + 1, file.readFilter(filterSpan));
                 cover(filterSpan);
                 cover(below);
             } else {
@@ -83,14 +83,6 @@ final class TableVerifier {
             all = all.with(stated);
         }
         return all;
-    }
-
-    private byte[] filter(Span span) throws IOException {
-        byte[] filter = file.read(span);
-        if (!Filter.isPlausible(filter, filter.length)) {
-            throw file.damaged(span, "a filter of " + filter.length + " bytes that is none");
-        }
-        return filter;
     }
 
     private Contents verifyBlock(Span span, byte @Nullable [] filter) throws IOException {

@@ -36,7 +36,6 @@ public final class TableWriter implements Closeable {
     private final FileOutput output;
     private final BlockBuilder block;
     private final ContentsTally contents = new ContentsTally();
-    private final SectionOutput sections;
     private final IndexWriter index;
     private final SortedMap<Integer, Long> bytesPerSegment = new TreeMap<>();
 
@@ -67,15 +66,14 @@ public final class TableWriter implements Closeable {
         this.options = options;
         this.output = output;
         this.block = new BlockBuilder(options.restartRows());
-        this.sections = new SectionOutput(identity, output);
-        this.index = new IndexWriter(sections, options);
+        this.index = new IndexWriter(output, options);
     }
 
     /// Creates the file `name`, which must not exist, for the table `tableId` of `store`.
     public static TableWriter create(Disk disk, String name, UUID store, long tableId, TableOptions options)
             throws IOException {
         TableIdentity identity = new TableIdentity(name, store, tableId);
-        FileOutput output = new FileOutput(disk.create(name, WriteMode.BUFFERED), options.bufferBytes());
+        FileOutput output = new FileOutput(disk.create(name, WriteMode.BUFFERED), identity, options.bufferBytes());
         try {
             output.append(HeaderLayout.encode(identity), HeaderLayout.BYTES);
             return new TableWriter(identity, options, output);
@@ -218,8 +216,9 @@ public final class TableWriter implements Closeable {
             cutBlock(null);
         }
         index.settle();
-        byte[] facts = new TableFacts(firstKey, lastKey, bytesPerSegment).encode();
-        Span factsSpan = sections.write(facts, facts.length);
+        TableFacts facts = new TableFacts(firstKey, lastKey, bytesPerSegment);
+        byte[] factsBytes = facts.encode();
+        Span factsSpan = output.write(factsBytes, factsBytes.length);
         Span rootSpan = index.writeRoot();
         output.padToBlock();
         Footer footer = new Footer(
@@ -233,16 +232,7 @@ public final class TableWriter implements Closeable {
         byte[] encoded = FooterLayout.encode(identity, footer);
         output.append(encoded, encoded.length);
         output.finish();
-        return new TableSummary(
-                identity.tableId(),
-                rows,
-                footer.fileBytes(),
-                firstKey,
-                lastKey,
-                footer.revisionMin(),
-                footer.revisionMax(),
-                bytesPerSegment,
-                FooterLayout.crc32c(encoded));
+        return TableSummary.of(identity, footer, facts, FooterLayout.crc32c(encoded));
     }
 
     /// Ends the block and adds it to the index.
@@ -250,7 +240,7 @@ public final class TableWriter implements Closeable {
     /// @param next the key of the row that follows; null when there is none
     private void cutBlock(byte @Nullable [] next) throws IOException {
         Separator separator = Separator.behind(lastKey, lastRevision, lastOrdinal, lastStamp, next);
-        if (index.add(separator, contents.take(), sections.write(block))) {
+        if (index.add(separator, contents.take(), output.write(block))) {
             lastKeyFiltered = false;
         }
     }

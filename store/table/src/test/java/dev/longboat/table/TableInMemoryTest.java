@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Look-ups for threads that must not wait: they answer from memory alone, or report that they
@@ -23,12 +24,11 @@ final class TableInMemoryTest {
         try (BlockCache cache = new BlockCache(8 << 20);
                 Table table = tableOf(disk, cache)) {
             byte[] key = key(700);
-            assertThatThrownBy(() -> table.findInMemory(key, Long.MAX_VALUE)).isInstanceOf(NotCachedException.class);
+            assertThatThrownBy(() -> findInMemory(table, key)).isInstanceOf(NotCachedException.class);
             assertThat(table.find(key, Long.MAX_VALUE)).isPresent();
             long calls = disk.calls();
-            assertThat(table.findInMemory(key, Long.MAX_VALUE).orElseThrow().revision())
-                    .isEqualTo(700);
-            assertThat(table.findInMemory(key(-1), Long.MAX_VALUE)).isEmpty();
+            assertThat(findInMemory(table, key)).isEqualTo(700);
+            assertThat(findInMemory(table, key(-1))).isNull();
             assertThat(disk.calls()).isEqualTo(calls);
         }
     }
@@ -48,6 +48,12 @@ final class TableInMemoryTest {
                         search.find(key, TableSearch.hash(key), Long.MAX_VALUE, (revision, _, _, _, _, _) -> revision);
                 assertThat(found).isEqualTo(number >= 0 && number < 1000 ? Long.valueOf(number) : null);
             }
+        }
+    }
+
+    private static @Nullable Long findInMemory(Table table, byte[] key) throws IOException {
+        try (TableSearch search = table.searchInMemory()) {
+            return search.find(key, TableSearch.hash(key), Long.MAX_VALUE, (revision, _, _, _, _, _) -> revision);
         }
     }
 
