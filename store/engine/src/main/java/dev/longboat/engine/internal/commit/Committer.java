@@ -96,6 +96,7 @@ public final class Committer {
 
     private void step(CommitQueue waiting, List<FairQueue> queues) {
         FairQueue first = firstWithWork(queues);
+        boolean hadBallast = !space.isBallastGone(); // Another thread may give it up meanwhile.
         try {
             makeRoom();
             if (first.first() instanceof Proposal.Admin proposal) {
@@ -104,7 +105,7 @@ public final class Committer {
                 commit(waiting, queues);
             }
         } catch (ExhaustedException e) {
-            withdraw(waiting, queues, first, e);
+            withdraw(waiting, queues, first, e, hadBallast);
             return;
         } catch (NotLeadingException e) {
             abandon(queues, e);
@@ -158,11 +159,12 @@ public final class Committer {
     /// Handles a step for which there was no room, so that nothing of it was done. If giving up the
     /// ballast has made room, everything is tried again, and new values are then refused. Otherwise
     /// the whole step is refused.
-    private void withdraw(CommitQueue waiting, List<FairQueue> queues, FairQueue first, ExhaustedException e) {
+    private void withdraw(
+            CommitQueue waiting, List<FairQueue> queues, FairQueue first, ExhaustedException e, boolean hadBallast) {
         revocations.clear();
         log.forgetUnwritten();
         try {
-            if (e instanceof DiskFullException full && space.full(full)) {
+            if (e instanceof DiskFullException full && (space.full(full) || hadBallast)) {
                 waiting.putBack();
                 return;
             }

@@ -462,12 +462,13 @@ public final class SpaceGuard {
     /// @return whether there may be more work
     /// @throws ExhaustedException when there is no space for it, or no file can be opened
     public boolean tried(Chore chore) throws IOException {
+        boolean hadBallast = !isBallastGone(); // Another thread may give it up meanwhile.
         try {
             boolean worked = chore.step();
             restore();
             return worked;
         } catch (DiskFullException met) {
-            if (!full(met)) {
+            if (!full(met) && !hadBallast) {
                 throw met;
             }
             waitForMoreThan(freeBytes());

@@ -1,6 +1,7 @@
 package dev.longboat.engine.internal.space;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.longboat.disk.Ballast;
 import dev.longboat.disk.DiskFile;
@@ -124,6 +125,21 @@ final class SpaceGuardTest {
     }
 
     /// Returns the guard of a full disk that has just given up its ballast.
+    /// A flush that gave up here would have deletes refused although there is room for it.
+    @Test
+    void chore_isTriedAgain_ifAnotherThreadHasGivenUpTheBallastMeanwhile() throws IOException {
+        SimDisk disk = new SimDisk();
+        SpaceGuard guard = withBallast(disk);
+        disk.capacityBytes(BALLAST_BYTES);
+        SpaceGuard.Chore overtaken = () -> {
+            guard.full(new DiskFullException("the merge has no room"));
+            throw new DiskFullException("the flush has no room");
+        };
+
+        assertThat(guard.tried(overtaken)).isTrue();
+        assertThatThrownBy(() -> guard.tried(overtaken)).isInstanceOf(DiskFullException.class);
+    }
+
     private SpaceGuard fullDisk(SimDisk disk) throws IOException {
         SpaceGuard guard = withBallast(disk);
         disk.capacityBytes(BALLAST_BYTES);
