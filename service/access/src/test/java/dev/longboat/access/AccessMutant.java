@@ -24,7 +24,7 @@ enum AccessMutant {
     WATCH_IS_NOT_CHECKED(AccessProof.MATRIX, Mutation.dropped("access.GuardedStore", "watch", "GuardedStore.require")),
     BACKUP_IS_NOT_CHECKED(
             AccessProof.MATRIX, Mutation.dropped("access.GuardedStore", "image", "GuardedStore.requireOnAll")),
-    FOREIGN_LEASE_IS_NOT_NOTICED(AccessProof.MATRIX, Mutation.dropped("access.Needs", "of", "Needs$Sink.lease"));
+    FOREIGN_LEASE_IS_NOT_NOTICED(AccessProof.MATRIX, Mutation.dropped("access.Needs", "of", "Needs$Sink.revocation"));
 
     private final AccessProof proof;
     private final Mutation mutation;
