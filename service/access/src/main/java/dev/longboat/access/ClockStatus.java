@@ -1,6 +1,5 @@
 package dev.longboat.access;
 
-import dev.longboat.engine.StoreClock;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -7,14 +7,14 @@ import dev.longboat.calls.ConnectionBudget;
 import dev.longboat.calls.Failure;
 import dev.longboat.calls.Reply;
 import io.grpc.Metadata;
-/// A call whose answers are sent by a [ReplyPump]. The listener's methods run on its event loop,
-/// and the pump runs on the reader pool. Safe for concurrent use.
-///
-/// @param <Q> the request
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.Optional;
 
+/// A call whose answers are sent by a [ReplyPump]. The listener's methods run on its event loop,
+/// and the pump runs on the reader pool. Safe for concurrent use.
+///
+/// @param <Q> the request
 abstract class PumpedCall<Q> extends ServerCall.Listener<Received<Q>> implements ActiveCall {
     final ServerCall<Received<Q>, Reply> call;
     final ConnectionBudget budget;

@@ -4,10 +4,10 @@ import dev.longboat.access.GuardedSnapshot;
 import dev.longboat.api.KeyCursor;
 import java.util.function.Function;
 import java.util.function.Supplier;
-/// An answer that is read from one cursor of one snapshot. Both are opened when they are first
-/// needed, and closed with it. Confined to one thread at a time, except [#isInTheWay()].
 import org.jspecify.annotations.Nullable;
 
+/// An answer that is read from one cursor of one snapshot. Both are opened when they are first
+/// needed, and closed with it. Confined to one thread at a time, except [#isInTheWay()].
 public abstract class Scan implements AutoCloseable {
     private final Supplier<GuardedSnapshot> pin;
     private final Function<GuardedSnapshot, KeyCursor> open;

@@ -6,14 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-/// Reads the values of settings, and reports those that are wrong. Confined to one thread.
-///
-/// @param faults is told what is wrong with a setting
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
+/// Reads the values of settings, and reports those that are wrong. Confined to one thread.
+///
+/// @param faults is told what is wrong with a setting
 public record SettingValues(Map<Setting, Given> given, BiConsumer<Setting, String> faults) {
     static final String OFF = "off";
 

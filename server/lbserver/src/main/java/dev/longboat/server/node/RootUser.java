@@ -72,9 +72,9 @@ public final class RootUser {
 
     /// Returns the file that gets a random password; empty if the server runs at a terminal.
     public static Optional<Path> passwordFile(ServerConfig config) {
-        boolean isAtTerminal = System.console() instanceof Console console && console.isTerminal();
+        Console console = System.console();
         Path file = config.data().resolve(DataDirectory.ROOT_PASSWORD);
-        return isAtTerminal
+        return console != null && console.isTerminal()
                 ? Optional.empty()
                 : Optional.of(file.toAbsolutePath().normalize());
     }

@@ -246,8 +246,8 @@ final class OwnerLease {
         try {
             for (int attempt = 0; former != null && attempt < ATTEMPTS_MAX; attempt++) {
                 var _ = place.renew();
-                if (read().orElse(null) instanceof State state
-                        && (!state.isOf(former) || write(state, owner, state.since(), former.address()))) {
+                State state = read().orElse(null);
+                if (state != null && (!state.isOf(former) || write(state, owner, state.since(), former.address()))) {
                     break;
                 }
             }

@@ -1,6 +1,6 @@
 /// Verbs for leases: `lease`, `ttl` and `lock`.
 ///
-/// While [LockVerb] runs a command, a [LockGuard] notices if the lock is lost.
+/// [LockVerb] runs a command while it holds a lock.
 @NullMarked
 package dev.longboat.cli.verbs.leases;
 

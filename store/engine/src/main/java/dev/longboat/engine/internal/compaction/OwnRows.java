@@ -30,7 +30,9 @@ final class OwnRows {
         /// Whether a key's newest version is attached to a lease.
         boolean holds(long lease, Key key) throws IOException {
             return UnreadableException.orIfDamaged(
-                    () -> reader.find(key.stored()).orElse(null) instanceof Change.Put put && put.lease() == lease,
+                    () -> reader.find(key.stored())
+                            .filter(put -> put.lease() == lease)
+                            .isPresent(),
                     true);
         }
 

@@ -59,7 +59,7 @@ public final class MemtableRacesTest {
     }
 
     private long find(byte[] key, long view) throws IOException {
-        Optional<Change> found = memtable.find(key, view);
+        Optional<Change> found = Optional.ofNullable(memtable.find(new Probe(key, view, true)));
         return found.map(change -> change.at().revision()).orElse(0L);
     }
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Optional;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Expect;
 import org.openjdk.jcstress.annotations.JCStressTest;
@@ -55,7 +56,7 @@ public class MemtableStress {
 
     private int found(byte[] key, long view) {
         try {
-            return memtable.find(key, view)
+            return Optional.ofNullable(memtable.find(new Probe(key, view, true)))
                     .map(change -> Arrays.equals(RowCodec.encode(change), PAYLOAD) ? 1 : -1)
                     .orElse(0);
         } catch (IOException e) {
