@@ -1,6 +1,7 @@
 package dev.longboat.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,6 +62,16 @@ final class WrittenTextTest {
         assertThat(served.err())
                 .contains("stdin:1: a quote stands in the middle of the word O'Brien")
                 .contains("stdin:3:", "stdin:4:", "stdin:5:", "stdin:6:");
+    }
+
+    @Test
+    void utf16ThatCannotBeRead_isRefused_evenInAComment() {
+        byte[] halved = "\ufeff# ?\nset a 1\n".getBytes(UTF_16BE);
+        halved[6] = (byte) 0xd8;
+        for (byte[] script : List.of(halved, "# nightly\nset a 1\n".getBytes(UTF_16LE))) {
+            assertThat(served.piping(script).lbclient(env, "shell")).isEqualTo(2);
+            assertThat(served.err()).contains("stdin:1 is not UTF-8");
+        }
     }
 
     @Test

@@ -3,11 +3,12 @@ package dev.longboat.text;
 import static java.nio.charset.CodingErrorAction.REPLACE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.file.Files;
@@ -16,11 +17,12 @@ import java.util.Optional;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.IOUtils;
 import org.apache.commons.io.input.BOMInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads a text that a person has written, and names the line that cannot be decoded. The text is
-/// UTF-8, or UTF-16 if it begins with a byte order mark. Line ends stay as they are. After a
-/// [MalformedTextException] a caller may read on. Confined to one thread.
+/// UTF-8, or UTF-16 if it begins with a byte order mark. Line ends stay as they are. A caller that
+/// takes single characters may read on after a [MalformedTextException]. Confined to one thread.
 public final class TextReader extends Reader {
     /// The character that a byte order mark decodes to.
     public static final char BYTE_ORDER_MARK = ByteOrderMark.UTF_BOM;
@@ -28,26 +30,34 @@ public final class TextReader extends Reader {
     /// Stands for bytes that cannot be decoded. A sound text has it only as the end of a pair.
     private static final char MALFORMED = Character.MAX_LOW_SURROGATE;
 
+    private final InputStream bytes;
     private final Reader in;
     private final String name;
     private final @Nullable ByteOrderMark mark;
+
+    /// UTF-16 without a mark and UTF-32 are decoded without an error, as a text full of NULs. So a
+    /// text that has a NUL in its first two bytes, or right after its mark, is skipped whole.
+    private final boolean beginsWithNul;
+
     private long line = 1;
-    private long offset;
-    private char previous;
-    private boolean isNoText;
+    private int previous = -1;
+    private boolean isAtEnd;
 
     private TextReader(InputStream bytes, String name, Charset unmarked) throws IOException {
-        InputStream start = new BufferedInputStream(bytes);
-        start.mark(1);
-        int first = start.read();
-        start.reset();
-        // The search for a mark waits for three bytes, and a typed line may have fewer.
-        InputStream source = first < ByteOrderMark.UTF_8.get(0) ? start : withoutMark(start);
+        this.bytes = bytes;
+        this.name = name;
+        // Nothing here may wait for bytes beyond the first line, because a user may be typing.
+        byte[] first = bytes.readNBytes(1);
+        this.isAtEnd = first.length == 0;
+        int second = isAtEnd || first[0] == '\n' ? -1 : bytes.read();
+        byte[] head = second < 0 ? first : new byte[] {first[0], (byte) second};
+        InputStream all = new SequenceInputStream(new ByteArrayInputStream(head), CloseShieldInputStream.wrap(bytes));
+        InputStream source = second >= 0 && first[0] < 0 ? withoutMark(all) : all;
         this.mark = source instanceof BOMInputStream marked ? marked.getBOM() : null;
+        this.beginsWithNul = mark == null && new String(head, unmarked).contains("\0");
         CharsetDecoder decoder = (mark == null ? unmarked : Charset.forName(mark.getCharsetName())).newDecoder();
         decoder.onMalformedInput(REPLACE).onUnmappableCharacter(REPLACE).replaceWith(String.valueOf(MALFORMED));
         this.in = new InputStreamReader(source, decoder);
-        this.name = name;
     }
 
     private static InputStream withoutMark(InputStream bytes) throws IOException {
@@ -112,22 +122,26 @@ public final class TextReader extends Reader {
         return ByteOrderMark.UTF_8.equals(mark);
     }
 
+    /// Returns whether the mark is one of UTF-16. There, half a character takes the next one with
+    /// it, which may be a line end.
+    public boolean isUtf16() {
+        return mark != null && !hasUtf8Mark();
+    }
+
     @Override
     public int read(char[] target, int from, int length) throws IOException {
-        int count = isNoText ? -1 : in.read(target, from, length);
+        int count = isAtEnd ? -1 : in.read(target, from, length);
         for (int i = from; i < from + count; i++) {
             check(target[i]);
         }
         return count;
     }
 
-    /// UTF-16 without a mark and UTF-32 are decoded without an error, as a text full of NULs. So a
-    /// NUL among the first two characters ends the text.
     private void check(char next) throws MalformedTextException {
-        char last = previous;
+        int last = previous;
         previous = next;
-        isNoText = offset++ < 2 && next == 0;
-        if (isNoText || (next == MALFORMED && !Character.isHighSurrogate(last))) {
+        isAtEnd = last < 0 && (beginsWithNul || next == 0);
+        if (isAtEnd || (next == MALFORMED && !Character.isHighSurrogate((char) last))) {
             throw new MalformedTextException(place());
         } else if (next == '\r' || (next == '\n' && last != '\r')) {
             line++;
@@ -136,7 +150,7 @@ public final class TextReader extends Reader {
 
     @Override
     public void close() throws IOException {
-        in.close();
+        bytes.close();
     }
 
     /// Keeps a decoder from reading ahead.

@@ -74,7 +74,7 @@ final class TextReaderTest {
                 "\ufeffa\nb\n".getBytes(Charset.forName("UTF-32LE")),
                 "\ufeffa\nb\n".getBytes(Charset.forName("UTF-32BE")))) {
             TextReader reader = reader(bytes);
-            assertThatThrownBy(reader::readLine).hasMessageStartingWith("f:1 is not UTF-8");
+            assertThatThrownBy(reader::read).hasMessageStartingWith("f:1 is not UTF-8");
             assertThat(reader.readLine()).isEmpty();
         }
     }

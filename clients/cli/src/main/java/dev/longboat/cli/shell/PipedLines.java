@@ -45,7 +45,7 @@ public final class PipedLines implements Closeable {
         } catch (UsageException e) {
             throw e.at(place);
         }
-        if (!words.isEmpty() && malformed != null) {
+        if (malformed != null && (!words.isEmpty() || in.isUtf16())) {
             throw new UsageException(
                     "%s is not UTF-8; save it as UTF-8, or write such bytes as \\xNN and give --escapes", malformed);
         }
