@@ -78,17 +78,21 @@ final class LogCalls {
         return calls.write(LongboatGrpc.getEraseMessageMethod(), request).getErased();
     }
 
-    /// Refuses a message for a server of release 1.5.0, which would drop it without a word. The
-    /// server is asked until it has said yes once.
+    /// Refuses a message for a server of release 1.5.0, which would drop it without a word.
     static void checkKept(CallDriver calls, Note note) {
-        if (note.hasText() && !calls.writeIds().keepsNotes) {
-            if (!horizons(calls).getKeepsNotes()) {
-                throw Failures.invalid(
-                        ErrorReason.OPERATION_MISSING,
-                        "messages are kept once the server, or every node, runs release 2.0.0; until then, write without one");
-            }
+        if (note.hasText() && !keepsNotes(calls)) {
+            throw Failures.invalid(
+                    ErrorReason.OPERATION_MISSING,
+                    "messages are kept once the server, or every node, runs release 2.0.0; until then, write without one");
+        }
+    }
+
+    /// The server is asked until it has said yes once.
+    static boolean keepsNotes(CallDriver calls) {
+        if (!calls.writeIds().keepsNotes && horizons(calls).getKeepsNotes()) {
             calls.writeIds().keepsNotes = true;
         }
+        return calls.writeIds().keepsNotes;
     }
 
     static ListHorizonsResponse horizons(CallDriver calls) {

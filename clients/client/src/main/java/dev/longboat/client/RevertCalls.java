@@ -11,6 +11,7 @@ import dev.longboat.api.Undo;
 import dev.longboat.api.UndoPreview;
 import dev.longboat.api.Undone;
 import dev.longboat.api.internal.Batch;
+import dev.longboat.proto.v1.ErrorReason;
 import dev.longboat.proto.v1.LongboatGrpc;
 import dev.longboat.proto.v1.RevertItem;
 import dev.longboat.proto.v1.RevertRequest;
@@ -18,6 +19,7 @@ import dev.longboat.proto.v1.RevertResponse;
 import dev.longboat.proto.v1.UndoBatchRequest;
 import dev.longboat.proto.v1.UndoBatchResponse;
 import dev.longboat.proto.v1.UndoResponse;
+import io.grpc.Status.Code;
 import java.util.List;
 
 /// Makes the calls that bring keys back to what they were. Immutable.
@@ -85,11 +87,29 @@ final class RevertCalls {
     }
 
     static Batch<Undone> undo(CallDriver calls, Undo undo, Batch.Start start) {
+        if (!undo.skipsConflicts() && !start.isChecked() && !LogCalls.keepsNotes(calls)) {
+            checkWhole(calls, undo);
+        }
         UndoBatchRequest.Builder request = undoRequest(undo).setContinues(start.isChecked());
         WireEncoder.note(start.note(), request::setNote);
         UndoBatchResponse wire = calls.runLong(LongboatGrpc.getUndoBatchMethod(), Effect.WRITE, request.build());
         UndoResponse done = wire.getUndone();
         return new Batch<>(undone(done), done.getChange(), WireDecoder.optionalKey(wire.getNext()));
+    }
+
+    /// A server of 1.5.0 would skip conflicts, and names no reasons. So a dry run goes first.
+    private static void checkWhole(CallDriver calls, Undo undo) {
+        UndoBatchRequest request = undoRequest(undo).setDryRun(true).build();
+        UndoResponse dry = calls.runLong(LongboatGrpc.getUndoBatchMethod(), Effect.READ, request)
+                .getUndone();
+        if (dry.getLeft() > 0 && dry.getLeftAlone().getNamedCount() == 0) {
+            throw new LongboatException.Conflict(
+                    Failures.cause(
+                            Code.ABORTED,
+                            ErrorReason.CONFLICT,
+                            "nothing was changed, because this server of release 1.5.0 would leave " + dry.getLeft()
+                                    + " of the keys alone; to undo only the others, add --skip-conflicts, or skippingConflicts() in Java"));
+        }
     }
 
     static UndoPreview foreseeUndo(CallDriver calls, Undo undo, int itemsMax) {

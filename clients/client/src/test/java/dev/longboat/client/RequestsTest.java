@@ -138,7 +138,7 @@ final class RequestsTest {
         List<ThrowingCallable> calls = List.of(
                 () -> patient.revert(PREFIX, 3),
                 () -> patient.foreseeRevert(new Revert(PREFIX, 3, false, 0), 0),
-                () -> patient.undo(3),
+                () -> patient.undo(Undo.of(3).skippingConflicts()),
                 () -> patient.monitor().files());
         for (ThrowingCallable call : calls) {
             assertThatThrownBy(call).isInstanceOf(LongboatException.InvalidRequest.class);
@@ -199,8 +199,10 @@ final class RequestsTest {
         assertSends(
                 () -> client.revert(Revert.to(PREFIX, 3).without(leftOut)),
                 "prefix: 'p' revision: 3 skip_prefixes: 'k' in_batches: true");
+        server.answer("keeps_notes: true");
         assertSends(
                 () -> client.undo(Undo.of(Revisions.of(3)).without(leftOut)),
+                "",
                 "revisions { first: 3 last: 3 } range { } skip_prefixes: 'k'");
         assertSends(
                 () -> client.survey().folder(FolderQuery.of("").at(3).without(leftOut)),

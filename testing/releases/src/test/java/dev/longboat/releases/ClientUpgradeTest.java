@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The `lbclient` of [the last release][Build#lastRelease] works with a server of this build.
+/// The `lbclient` of [the last release][Build#lastRelease] works with a server of this build,
+/// and the other way round.
 @Tag("ci")
 final class ClientUpgradeTest {
     @Test
@@ -35,6 +36,22 @@ final class ClientUpgradeTest {
 
             shell.run("old/lbclient stat && old/lbclient health && old/lbclient backup --to saved");
             shell.run("bin/lbclient get app/a --backup saved -o raw", "second");
+        }
+    }
+
+    @Test
+    void undoWithAConflict_atAServerOfTheLastRelease_isRefusedWhole(@TempDir Path directory) throws IOException {
+        try (RecipeShell shell = new RecipeShell(directory)) {
+            shell.install("old", Build.lastRelease());
+            shell.run("old/lbserver --data data --port 50051 >server.log 2>&1 &");
+            shell.run("cat server.log   # repeat until it is ready", "ready on …");
+            shell.run("bin/lbclient txn 'then set u/a 1' 'then set u/b 1' && bin/lbclient set u/a 2");
+
+            assertThat(shell.run("bin/lbclient undo 2 2>&1 || echo exit $?")).contains("--skip-conflicts", "exit 5");
+            shell.run("bin/lbclient get u/b -o raw", "1");
+
+            shell.run("bin/lbclient undo 2 --skip-conflicts && bin/lbclient undo 3");
+            shell.run("bin/lbclient getprefix u/ -o raw", "u/a…1");
         }
     }
 }

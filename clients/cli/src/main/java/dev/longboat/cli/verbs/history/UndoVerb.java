@@ -159,7 +159,8 @@ public final class UndoVerb implements Verb {
             throws IOException {
         Receipt receipt =
                 new Receipt(call, call.client().foreseeUndo(undo, 0).counts().leftAlone());
-        if (skipsConflicts || receipt.left().conflicts() == 0) {
+        boolean isUnexplained = receipt.left().changed() == 0 && !call.client().keepsNotes(); // As by 1.5.0.
+        if (skipsConflicts || receipt.left().conflicts() == 0 || isUnexplained) {
             throw failure;
         }
         if (!call.isTable()) {
