@@ -7,6 +7,7 @@ import dev.longboat.certs.Authority;
 import dev.longboat.classic.BasicService;
 import dev.longboat.etcd.EtcdOptions;
 import dev.longboat.server.config.ServerConfig.EtcdConfig;
+import dev.longboat.server.config.ServerConfig.TlsFiles;
 import dev.longboat.text.Sizes;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -15,7 +15,7 @@ import dev.longboat.proto.v1.NodeState;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.FollowConfig;
 import dev.longboat.server.config.ServerConfig;
-import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.config.ServerConfig.TlsFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -8,7 +8,7 @@ import dev.longboat.peers.Member;
 import dev.longboat.peers.internal.CaSource;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
-import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.config.ServerConfig.TlsFiles;
 import dev.longboat.server.health.CertificateCheck;
 import dev.longboat.server.listen.Backing;
 import dev.longboat.server.listen.Listening;

@@ -19,7 +19,7 @@ import dev.longboat.server.backup.RunningBackups;
 import dev.longboat.server.backup.StartRepair;
 import dev.longboat.server.config.ConfigException;
 import dev.longboat.server.config.ServerConfig;
-import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.config.ServerConfig.TlsFiles;
 import dev.longboat.server.follow.CopyHealth;
 import dev.longboat.server.follow.RecordingService;
 import dev.longboat.server.follow.RunningCopy;

@@ -9,7 +9,7 @@ import dev.longboat.disk.FileErrors;
 import dev.longboat.peers.Address;
 import dev.longboat.server.config.NodeConfig;
 import dev.longboat.server.config.ServerConfig;
-import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.config.ServerConfig.TlsFiles;
 import dev.longboat.server.host.OperatingSystem;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import dev.longboat.certs.CertificateFileException;
 import dev.longboat.certs.Certificates;
 import dev.longboat.certs.KeyedCertificate;
 import dev.longboat.disk.FileErrors;
-import dev.longboat.server.config.TlsFiles;
+import dev.longboat.server.config.ServerConfig.TlsFiles;
 import dev.longboat.transport.SparseLog;
 import io.grpc.netty.GrpcSslContexts;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
