@@ -121,7 +121,7 @@ enum Mutant {
     // Times
     SECONDS_ARE_MERGED_AWAY(
             StoreProof.TIME, Mutation.notLookedAt("engine.internal.compaction.OwnRows", "row", "Reach.horizon")),
-    SECONDS_BEGIN_AN_ENTRY_LATE(
+    SECONDS_BEGIN_AN_ENTRY_EARLY(
             StoreProof.TIME, Mutation.replaced("engine.internal.lsm.TimeIndex", "add", "EntryCodec$Head.baseRevision")),
     CHANGES_ARE_COUNTED_ANEW(
             StoreProof.MODEL, Mutation.dropped("engine.internal.lsm.ChangeTally", "<init>", "Totals.puts")),

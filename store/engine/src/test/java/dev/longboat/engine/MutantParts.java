@@ -131,9 +131,10 @@ public final class MutantParts {
         return unit.convert(age) / 2;
     }
 
-    /// Returns a revision that is one too high.
+    /// Returns a revision that is one too low. With one too high, a reader would wait for it for
+    /// ever.
     public static long baseRevision(EntryCodec.Head head) {
-        return head.baseRevision() + 1;
+        return head.baseRevision() - 1;
     }
 
     /// Returns the state with its old revision.
