@@ -165,8 +165,8 @@ public final class ScheduledBackups implements AutoCloseable {
     /// so go on with [#start]. To look at a backup, use [#restore], which never waits.
     ///
     /// @return empty if there is a store already, or no backup yet
-    /// @throws StoreException as for [#restore], and when there is no store and the destination
-    ///     cannot be reached or is not [initialised][#init]
+    /// @throws dev.longboat.api.StoreException as for [#restore], and when there is no store and
+    ///     the destination cannot be reached or is not [initialised][#init]
     /// @throws java.util.concurrent.CancellationException when the wait is interrupted
     public static Optional<Restored> restoreIfEmpty(BackupPlan plan, Path data) {
         checkOutside(plan, data);
@@ -178,8 +178,8 @@ public final class ScheduledBackups implements AutoCloseable {
     /// Restores the newest backup into a new or empty directory. For another one, give the plan its
     /// name, such as `s3://backups/shop/backups/0000000012`.
     ///
-    /// @throws StoreException when there is none, it is damaged or cannot be read, or the directory
-    ///     is not empty; nothing was made
+    /// @throws dev.longboat.api.StoreException when there is none, it is damaged or cannot be read,
+    ///     or the directory is not empty; nothing was made
     public static Restored restore(BackupPlan plan, Path data) {
         return PlanRestore.restore(plan, data, Optional.empty());
     }

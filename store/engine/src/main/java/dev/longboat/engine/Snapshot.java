@@ -115,8 +115,8 @@ public final class Snapshot implements AutoCloseable {
 
     /// Returns the version of a key that this snapshot sees. May block on disk.
     ///
-    /// @throws RevisionException when the key had, or may have had, a version at that moment that
-    ///     the store no longer keeps
+    /// @throws dev.longboat.api.RevisionException when the key had, or may have had, a version at
+    ///     that moment that the store no longer keeps
     public Optional<KeyValue> get(Key key) {
         checkServed(key);
         return read(() -> {
@@ -158,7 +158,7 @@ public final class Snapshot implements AutoCloseable {
     /// @param before only changes of lower revisions are returned. Pass [Long#MAX_VALUE] for the
     ///     first page, and then the revision of the last event of the previous page
     /// @param limit the highest number of events to return, from 1
-    /// @throws RevisionException as for [#get], when there are no events to return
+    /// @throws dev.longboat.api.RevisionException as for [#get], when there are no events to return
     public List<KeyEvent> history(Key key, long before, int limit) {
         checkServed(key);
         return read(() -> {

@@ -133,7 +133,7 @@ public final class Store extends StoreAdministration {
     /// @throws dev.longboat.api.StoreFormatException when this build cannot open the directory
     /// @throws dev.longboat.api.CorruptionException when something that was durable is damaged
     /// @throws dev.longboat.api.CompressionException when the options name a missing compression
-    /// @throws ResourceExhaustedException when the disk is full
+    /// @throws dev.longboat.api.ResourceExhaustedException when the disk is full
     /// @throws StoreFailedException when the directory cannot be read or written
     public static Store open(Path directory, StoreOptions options) {
         return EmbeddedLeases.revokeAll(StoreOpening.open(directory, options));
@@ -221,7 +221,7 @@ public final class Store extends StoreAdministration {
     /// Grants a lease with a random id.
     ///
     /// @param ttl how long the lease lives unless it is renewed, 1 ms to [Lease#TTL_MILLIS_MAX]
-    /// @throws ResourceExhaustedException at `StoreStatistics.leasesMax()` leases
+    /// @throws dev.longboat.api.ResourceExhaustedException at `StoreStatistics.leasesMax()` leases
     @Override
     public Lease grant(Duration ttl) {
         transactor.refuseInTransaction("the grant of a lease");
@@ -428,7 +428,7 @@ public final class Store extends StoreAdministration {
     /// Returns a snapshot of what a view sees now. A replica that has the view's revision waits for
     /// no [#barrier()], and so may still show versions that have been removed since.
     ///
-    /// @throws RevisionException when the view's revision cannot be read
+    /// @throws dev.longboat.api.RevisionException when the view's revision cannot be read
     public Snapshot snapshot(View view) {
         core.beginRead(view, "a snapshot of the newest keys");
         return newSnapshot(view);
@@ -464,9 +464,9 @@ public final class Store extends StoreAdministration {
 
     /// Begins to watch keys.
     ///
-    /// @throws RevisionException when the first revision is below the horizon, or when changes
-    ///     before it were lost and the store was restored from a backup. A program that followed
-    ///     the store must then read it again from the start
+    /// @throws dev.longboat.api.RevisionException when the first revision is below the horizon, or
+    ///     when changes before it were lost and the store was restored from a backup. A program
+    ///     that followed the store must then read it again from the start
     @Override
     public Watch watch(WatchQuery request) {
         return core.watch(request);
@@ -480,7 +480,8 @@ public final class Store extends StoreAdministration {
 
     /// {@inheritDoc} May block on disk.
     ///
-    /// @throws RevisionException when that revision has been trimmed, or lost by a restore
+    /// @throws dev.longboat.api.RevisionException when that revision has been trimmed, or lost by a
+    ///     restore
     @Override
     public PointInTime findRevision(Instant time) {
         core.checkOpen();

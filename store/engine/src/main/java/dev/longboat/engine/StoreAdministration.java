@@ -55,7 +55,8 @@ abstract sealed class StoreAdministration extends AbstractStore permits Store {
     ///
     /// @throws dev.longboat.api.CompressionException when another compression is chosen which is
     ///     not on the class path, or does not work
-    /// @throws InvalidRequestException when the retention does not allow the rules for prefixes
+    /// @throws dev.longboat.api.InvalidRequestException when the retention does not allow the rules
+    ///     for prefixes
     public void configure(StoreSettings settings) {
         core().beginAlone("a change of the settings");
         compressor.check(settings);
@@ -66,8 +67,8 @@ abstract sealed class StoreAdministration extends AbstractStore permits Store {
     /// older than its newest change at or before `revision`. The space is given back in the
     /// background. This takes no revision of its own, and reads that have begun go on as before.
     ///
-    /// @throws RevisionException when the revision is above the newest one, is not above the oldest
-    ///     readable one, or cannot be read
+    /// @throws dev.longboat.api.RevisionException when the revision is above the newest one, is not
+    ///     above the oldest readable one, or cannot be read
     public void trimTo(long revision) {
         core().transactor().refuseInTransaction("a trim");
         core().intake().trimTo(revision);
@@ -76,7 +77,7 @@ abstract sealed class StoreAdministration extends AbstractStore permits Store {
     /// Like [#trimTo(long)], for a prefix with a rule, whatever its age. A lower revision than the
     /// horizon of the prefix changes nothing.
     ///
-    /// @throws InvalidRequestException when no rule has exactly this prefix
+    /// @throws dev.longboat.api.InvalidRequestException when no rule has exactly this prefix
     /// @throws RevisionException when the revision is above the newest one, or was lost
     public void trimTo(Key prefix, long revision) {
         core().transactor().refuseInTransaction("a trim");
@@ -131,7 +132,8 @@ abstract sealed class StoreAdministration extends AbstractStore permits Store {
     /// For a day after each `Compact` of the etcd API, rules forget only what is below its
     /// revision.
     ///
-    /// @throws InvalidRequestException when [RetentionRule#checked] refuses the rules, or at a site
+    /// @throws dev.longboat.api.InvalidRequestException when [RetentionRule#checked] refuses the
+    ///     rules, or at a site
     public void configureRetentionRules(List<RetentionRule> rules) {
         core().transactor().refuseInTransaction("a change of the settings");
         StoreRules.configure(this, rules);
@@ -164,7 +166,7 @@ abstract sealed class StoreAdministration extends AbstractStore permits Store {
     /// @param directory a new or empty directory
     /// @throws dev.longboat.api.BackupException when the directory is not empty or lies on another
     ///     file system
-    /// @throws ResourceExhaustedException when the disk is full
+    /// @throws dev.longboat.api.ResourceExhaustedException when the disk is full
     public Checkpoint checkpoint(Path directory) {
         core().beginAlone("a checkpoint");
         space.awaitReadyForCopy();
@@ -183,7 +185,8 @@ abstract sealed class StoreAdministration extends AbstractStore permits Store {
     ///     backup with changes that this store may lack
     /// @throws dev.longboat.api.CorruptionException when a file of the store or the catalogue of
     ///     the backup is damaged; the earlier backup is still whole
-    /// @throws ResourceExhaustedException when the disk is full; another call continues from there
+    /// @throws dev.longboat.api.ResourceExhaustedException when the disk is full; another call
+    ///     continues from there
     public BackupCatalogue backup(Path directory) {
         core().beginAlone("a backup");
         space.awaitReadyForCopy();
