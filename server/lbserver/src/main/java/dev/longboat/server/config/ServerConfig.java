@@ -141,7 +141,7 @@ public record ServerConfig(
     ///
     /// @param certificate the certificate of the server
     /// @param key its private key
-    /// @param clientAuthority the authorities that certify clients; empty to ask for no certificates
+    /// @param clientAuthority the authorities that certify clients; empty to ask for none
     /// @param requiresClient whether clients without a certificate are refused
     /// @param commonNameCounts whether the common name of a client's certificate names a user
     public record TlsFiles(
