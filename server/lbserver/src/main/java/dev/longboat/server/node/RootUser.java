@@ -72,9 +72,11 @@ public final class RootUser {
 
     /// Returns the file that gets a random password; empty if the server runs at a terminal.
     public static Optional<Path> passwordFile(ServerConfig config) {
-        Console console = System.console();
+        boolean isAtTerminal = Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .isPresent();
         Path file = config.data().resolve(DataDirectory.ROOT_PASSWORD);
-        return console != null && console.isTerminal()
+        return isAtTerminal
                 ? Optional.empty()
                 : Optional.of(file.toAbsolutePath().normalize());
     }
