@@ -45,6 +45,9 @@ record Decoding(TextReader text, Charset encoding) {
     /// A file of bbolt, whose first page has a header of 16 bytes and then a magic number.
     private static final Pattern ETCD_SNAPSHOT = Pattern.compile("(?s)\\x00{8}.{8}\\xed\\xda\\x0c\\xed");
 
+    /// Control characters in ISO 8859-1, where Windows-1252 has the euro sign, quotes and dashes.
+    private static final Pattern NOT_LATIN = Pattern.compile("[\\x80-\\x9f]");
+
     /// @param mayBeLatin whether a text that is not UTF-8 is ISO 8859-1
     static Decoding of(InputStream in, Optional<Charset> named, boolean mayBeLatin) throws IOException {
         byte[] head = in.readNBytes(HEAD_BYTES);
@@ -61,6 +64,7 @@ record Decoding(TextReader text, Charset encoding) {
         boolean hasMark = Stream.of("\377\376", "\376\377", "\357\273\277").anyMatch(bytes::startsWith);
         boolean isLatin = mayBeLatin
                 && !hasMark
+                && !NOT_LATIN.matcher(bytes).find()
                 && UTF_8.newDecoder()
                         .decode(ByteBuffer.wrap(head), CharBuffer.allocate(head.length), isWhole)
                         .isError();

@@ -210,6 +210,14 @@ final class PairReaderTest {
     }
 
     @Test
+    void propertiesWithCharactersOfWindows_areRefused_andNotReadAsControls() {
+        byte[] file = "a=1\nprice=5 \200\n".getBytes(ISO_8859_1);
+
+        assertThatThrownBy(() -> read("a.properties", new ByteArrayInputStream(file)))
+                .hasMessageContaining("--encoding windows-1252");
+    }
+
+    @Test
     void otherEncoding_isRefusedWithItsLine() {
         assertThatThrownBy(() -> read("a.env", new ByteArrayInputStream("A=1\nB=é\n".getBytes(ISO_8859_1))))
                 .hasMessageContainingAll("line 2: this line is not UTF-8", "--encoding");
