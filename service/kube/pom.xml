@@ -23,7 +23,7 @@
       <!-- Only the build needs it, for its descriptors. -->
       <groupId>io.kubernetes</groupId>
       <artifactId>client-java-proto</artifactId>
-      <version>27.0.1</version>
+      <version>28.0.0</version>
       <scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>

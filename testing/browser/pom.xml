@@ -15,7 +15,7 @@
   <dependencyManagement>
     <dependencies>
       <!-- Where what Selenium and AssertJ use disagrees. -->
-      <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.14</version></dependency>
+      <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>1.18.18</version></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -17,7 +17,7 @@
       <!-- Where what Lincheck uses disagrees about what it uses. -->
       <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-stdlib</artifactId><version>${kotlin.version}</version></dependency>
       <dependency><groupId>org.jetbrains.kotlin</groupId><artifactId>kotlin-reflect</artifactId><version>${kotlin.version}</version></dependency>
-      <dependency><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId><version>23.0.0</version></dependency>
+      <dependency><groupId>org.jetbrains</groupId><artifactId>annotations</artifactId><version>26.1.0</version></dependency>
       <dependency><groupId>net.bytebuddy</groupId><artifactId>byte-buddy</artifactId><version>${bytebuddy.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -25,8 +25,8 @@
   <properties>
     <lincheck.version>3.7</lincheck.version>
     <jcstress.version>0.16</jcstress.version>
-    <kotlin.version>2.2.0</kotlin.version>
-    <bytebuddy.version>1.18.3</bytebuddy.version>
+    <kotlin.version>2.5.0</kotlin.version>
+    <bytebuddy.version>1.18.18</bytebuddy.version>
   </properties>
 
   <dependencies>
