@@ -193,8 +193,9 @@
       <dependency><groupId>com.google.crypto.tink</groupId><artifactId>tink</artifactId><version>1.24.0</version></dependency>
       <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId><version>2.2.2</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>1.18.1</version></dependency>
-      <!-- 0.8.8 needs vertx-grpc 4.5.32, which did not resolve. -->
-      <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.7</version></dependency>
+      <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.8</version></dependency>
+      <!-- For jetcd: a later patch of the line that it is built with. -->
+      <dependency><groupId>io.vertx</groupId><artifactId>vertx-grpc</artifactId><version>4.5.35</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>8.0.2</version></dependency>
       <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>11.14.0</version></dependency>
       <dependency><groupId>org.lmdbjava</groupId><artifactId>lmdbjava</artifactId><version>0.10.0</version></dependency>
