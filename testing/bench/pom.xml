@@ -53,11 +53,12 @@
 
   <profiles>
     <profile>
-      <!-- The server in memory. A build that skips the tests makes no jar of them. -->
+      <!-- The server, in memory and as a process. A build that skips the tests makes no jar of them. -->
       <id>with-tests</id>
       <activation><property><name>!maven.test.skip</name></property></activation>
       <dependencies>
         <dependency><groupId>dev.longboat</groupId><artifactId>longboat-client</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+        <dependency><groupId>dev.longboat</groupId><artifactId>longboat-server</artifactId><scope>test</scope></dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -13,6 +13,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -33,6 +34,13 @@ public final class AgedExperiment extends EtcdExperiment {
     private static final String RESTARTED = "restarted";
     private static final int CALLS_MIN = 5;
 
+    /// What `--without` can leave out.
+    enum Part {
+        ETCD,
+        TENTH,
+        RESTART
+    }
+
     @Option(names = "--scenes", split = ",", paramLabel = "NAME", description = "Some of ${COMPLETION-CANDIDATES}.")
     private Set<AgedScene> scenes = new LinkedHashSet<>(List.of(AgedScene.values()));
 
@@ -51,6 +59,9 @@ public final class AgedExperiment extends EtcdExperiment {
     @Option(names = "--ignore-aims", description = "Exit with 0 although an aim for the speed is missed.")
     private boolean ignoreAims;
 
+    @Option(names = "--without", split = ",", paramLabel = "PART", description = "Leave out etcd, tenth or restart.")
+    private Set<Part> without = new LinkedHashSet<>();
+
     public AgedExperiment() {
         super(NAME, Sheet.AGED);
     }
@@ -59,40 +70,73 @@ public final class AgedExperiment extends EtcdExperiment {
     String extent() {
         require(days > 0 && objects > 0, "--days and --objects must be above 0");
         require(seconds >= 0 && warmUp >= 0, "--seconds and --warm-up must be 0 or more");
-        return days + " days of history, " + seconds + " s for each job";
+        return days + " days of history, " + seconds + " s for each job"
+                + (without.isEmpty() ? "" : ", without " + without.toString().toLowerCase(Locale.ROOT));
     }
 
     @Override
-    List<Row> measure(Path directory) throws IOException {
+    boolean needsEtcd() {
+        return !without.contains(Part.ETCD);
+    }
+
+    @Override
+    List<Row> measure(Path directory, Rows known) throws IOException {
         List<Row> rows = new ArrayList<>();
-        try (ServerProcess ours = start(LONGBOAT, directory, 1);
-                ServerProcess etcd = start(ETCD, directory, AgedScene.TXN_OPERATIONS);
-                ServerProcess tenth = start(TENTH, directory, 1)) {
+        List<String> restarted = needsEtcd() ? List.of(LONGBOAT, ETCD) : List.of(LONGBOAT);
+        Map<String, ServerProcess> servers = new LinkedHashMap<>();
+        try {
+            for (String system : restarted) {
+                servers.put(system, start(system, directory, AgedScene.TXN_OPERATIONS));
+            }
+            if (!without.contains(Part.TENTH)) {
+                servers.put(TENTH, start(TENTH, directory, 1));
+            }
+            List<ServerProcess> ours = named(servers, List.of(LONGBOAT, TENTH));
             for (AgedScene scene : scenes) { // Other keys than those that are measured, so this fills no cache.
                 AgedKeys keys = scene.keys("/warm-up/", 1000);
-                List.of(ours, tenth).forEach(server -> load(server, scene, keys, 0.002));
-                scene.jobs().forEach(job -> takeTurns(List.of(ours, tenth), job, keys, 0, warmUp));
+                ours.forEach(server -> load(server, scene, keys, 0.002));
+                scene.jobs().forEach(job -> takeTurns(ours, job, keys, 0, warmUp));
             }
-            for (AgedScene scene : scenes) {
-                System.err.println(scene + ": loading and measuring");
-                AgedKeys keys = scene.keys("/registry/", objects);
-                // Longboat is loaded last, so only the others have time to settle.
-                load(etcd, scene, keys, days);
-                load(tenth, scene, keys, days / 10);
-                load(ours, scene, keys, days);
-                for (AgedJob job : scene.jobs()) {
-                    Iterator<Row> times = takeTurns(List.of(ours, etcd, tenth), job, keys, CALLS_MIN, seconds)
-                            .iterator();
-                    List.of(LONGBOAT, ETCD, TENTH)
-                            .forEach(system ->
-                                    rows.add(row(scene, job, system, WARM).with(times.next())));
-                }
+            scenes.forEach(scene -> rows.addAll(loadAndMeasure(scene, servers)));
+            for (ServerProcess server : named(servers, restarted)) {
+                server.stop();
             }
-            ours.stop();
-            etcd.stop();
+        } finally {
+            servers.values().forEach(ServerProcess::close);
         }
-        rows.addAll(restarts(LONGBOAT, directory));
-        rows.addAll(restarts(ETCD, directory));
+        if (!without.contains(Part.RESTART)) {
+            for (String system : restarted) {
+                rows.addAll(restarts(system, directory));
+            }
+        }
+        return rows;
+    }
+
+    /// Returns those of some systems that take part.
+    private static List<ServerProcess> named(Map<String, ServerProcess> servers, List<String> systems) {
+        return servers.entrySet().stream()
+                .filter(server -> systems.contains(server.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private List<Row> loadAndMeasure(AgedScene scene, Map<String, ServerProcess> servers) {
+        System.err.println(scene + ": loading and measuring");
+        AgedKeys keys = scene.keys("/registry/", objects);
+        // Longboat is loaded last, so only the others have time to settle.
+        for (String system : List.of(ETCD, TENTH, LONGBOAT)) {
+            if (servers.containsKey(system)) {
+                load(servers.get(system), scene, keys, system.equals(TENTH) ? days / 10 : days);
+            }
+        }
+        List<Row> rows = new ArrayList<>();
+        for (AgedJob job : scene.jobs()) {
+            Iterator<Row> times = takeTurns(List.copyOf(servers.values()), job, keys, CALLS_MIN, seconds)
+                    .iterator();
+            for (String system : servers.keySet()) {
+                rows.add(row(scene, job, system, WARM).with(times.next()));
+            }
+        }
         return rows;
     }
 
@@ -153,23 +197,26 @@ public final class AgedExperiment extends EtcdExperiment {
     @Override
     int show(Rows figures) {
         warmTable(figures).print();
-        restartedTable(figures).print();
+        if (!figures.where("phase", RESTARTED).isEmpty()) {
+            restartedTable(figures).print();
+        }
         List<String> misses = misses(figures.where("phase", WARM));
         misses.forEach(System.out::println);
         return misses.isEmpty() || ignoreAims ? 0 : 1;
     }
 
-    /// Names the aims that were missed.
+    /// Names the aims that were missed. A system that was left out sets no aim.
     static List<String> misses(Rows warm) {
         List<String> misses = new ArrayList<>();
         for (Row ours : warm.where("system", LONGBOAT)) {
             Rows job = warm.where("job", ours.text("job"));
-            if (ours.number("p50_ms") > 2 * job.where("system", TENTH).most("p50_ms")) {
+            Rows tenth = job.where("system", TENTH);
+            Rows etcd = job.where("system", ETCD);
+            if (!tenth.isEmpty() && ours.number("p50_ms") > 2 * tenth.most("p50_ms")) {
                 misses.add(ours.text("job") + ": the median is above twice that with a tenth of the history");
             }
             Stream.of("p50_ms", "p95_ms")
-                    .filter(column ->
-                            ours.number(column) > 2 * job.where("system", ETCD).most(column) + 2)
+                    .filter(column -> !etcd.isEmpty() && ours.number(column) > 2 * etcd.most(column) + 2)
                     .forEach(column -> misses.add(ours.text("job") + ": " + column + " is above twice etcd's plus 2"));
         }
         return misses;

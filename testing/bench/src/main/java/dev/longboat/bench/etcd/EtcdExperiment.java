@@ -44,28 +44,47 @@ abstract class EtcdExperiment implements Callable<Integer> {
     }
 
     /// Checks the options, and returns how much they let it measure.
-    abstract String extent();
+    abstract String extent() throws IOException;
 
     /// Returns the rows of its sheet, and leaves no server running.
-    abstract List<Row> measure(Path directory) throws IOException, InterruptedException;
+    ///
+    /// @param known the rows that `--resume` has kept
+    abstract List<Row> measure(Path directory, Rows known) throws IOException, InterruptedException;
 
     /// Prints the figures, and returns the exit code.
     abstract int show(Rows figures);
 
+    boolean needsEtcd() {
+        return true;
+    }
+
+    /// Returns whether `--resume` leaves nothing to measure.
+    boolean isDone(Rows known) {
+        return !known.isEmpty();
+    }
+
+    /// Returns how the Longboat with this name is run.
+    ServerSettings settings(String system, ServerSettings usual) {
+        return usual;
+    }
+
     @Override
     public final Integer call() throws IOException, InterruptedException {
         String extent = extent();
-        require(Files.isRegularFile(lbserver) && Files.isExecutable(lbserver), lbserver + " is no program");
-        if (Peer.ETCD.missing().isPresent()) {
-            return Trial.notRun("there is no etcd. Run scripts/etcd-tool etcd.");
+        requireProgram(lbserver);
+        if (needsEtcd()) {
+            if (Peer.ETCD.missing().isPresent()) {
+                return Trial.notRun("there is no etcd. Run scripts/etcd-tool etcd.");
+            }
+            System.out.println(Peer.ETCD.settings());
         }
-        System.out.println(Peer.ETCD.settings());
         Results results = output.open(name);
-        if (results.rows(sheet).isEmpty()) {
+        Rows known = results.rows(sheet);
+        if (!isDone(known)) {
             try (Scratch scratch = new Scratch()) {
                 results.append(
                         sheet,
-                        measure(scratch.directory()).stream()
+                        measure(scratch.directory(), known).stream()
                                 .map(row -> row.with("experiment", name))
                                 .toList());
             }
@@ -80,6 +99,10 @@ abstract class EtcdExperiment implements Callable<Integer> {
         }
     }
 
+    static void requireProgram(Path file) {
+        require(Files.isRegularFile(file) && Files.isExecutable(file), file + " is no program");
+    }
+
     /// Starts etcd, or Longboat under any other name, over the data that it has left below a
     /// directory. Waits until it has served a read.
     ///
@@ -89,7 +112,8 @@ abstract class EtcdExperiment implements Callable<Integer> {
         String javaOptions = System.getenv().getOrDefault("LBBENCH_SERVER_OPTS", "");
         ServerProcess server = system.equals(ETCD)
                 ? Peer.ETCD.launchForBatches(batch, usual.data(), usual.log())
-                : ServerProcess.launchEtcdApi(usual.launcher(lbserver).with("LB_JAVA_OPTS", javaOptions));
+                : ServerProcess.launchEtcdApi(
+                        settings(system, usual.launcher(lbserver).with("LB_JAVA_OPTS", javaOptions)));
         return server.awaited(Key.of("absent"), Duration.ofMinutes(10));
     }
 

@@ -2,15 +2,17 @@ package dev.longboat.bench.etcd;
 
 import com.google.protobuf.ByteString;
 import dev.longboat.etcdproto.RequestOp;
+import java.util.concurrent.TimeUnit;
 
-/// A kind of object, with the sizes that `docs/sizing.md` assumes. Keys sort as their numbers do.
-/// Immutable.
+/// A kind of object, with the sizes and rates that `docs/sizing.md` assumes. Keys sort as their
+/// numbers do. Immutable.
 enum Kind {
-    LEASE("leases/kube-node-lease/node-", 600),
-    POD("pods/default/pod-", 8000);
+    LEASE("leases/kube-node-lease/node-", 600, 8640),
+    STATUS("minions/node-", 10_000, 288),
+    POD("pods/default/pod-", 8000, 300),
+    EVENT("events/default/event-", 800, 300);
 
     static final int PODS_PER_NODE = 30;
-    static final long HEARTBEATS_PER_MINUTE = 6;
 
     private static final String ROOT = "/registry/";
     private static final long FIRST_NAME = 1_000_000_000_000L;
@@ -23,14 +25,21 @@ enum Kind {
 
     private final String prefix;
     private final int valueBytes;
+    private final int writesPerNodeDay;
 
-    Kind(String prefix, int valueBytes) {
+    Kind(String prefix, int valueBytes, int writesPerNodeDay) {
         this.prefix = ROOT + prefix;
         this.valueBytes = valueBytes;
+        this.writesPerNodeDay = writesPerNodeDay;
     }
 
     int valueBytes() {
         return valueBytes;
+    }
+
+    /// Returns how many writes of this kind some nodes make in a time.
+    long writes(int nodes, long seconds) {
+        return seconds * nodes * writesPerNodeDay / TimeUnit.DAYS.toSeconds(1);
     }
 
     ByteString key(long number) {
@@ -47,9 +56,13 @@ enum Kind {
         return NOISE.substring(offset, offset + valueBytes);
     }
 
-    /// Returns one in the series of writes of this kind.
+    /// Returns one in the series of writes of this kind. Only an Event is a new object.
     RequestOp put(int nodes, long write) {
-        long number = this == LEASE ? write % nodes : Math.floorMod(write * STRIDE, nodes * PODS_PER_NODE);
+        long number = switch (this) {
+            case LEASE, STATUS -> write % nodes;
+            case POD -> Math.floorMod(write * STRIDE, nodes * PODS_PER_NODE);
+            case EVENT -> write;
+        };
         return EtcdClient.putOp(key(number), value(write));
     }
 }

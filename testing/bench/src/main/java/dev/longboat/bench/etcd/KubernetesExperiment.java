@@ -7,12 +7,16 @@ import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
 import dev.longboat.bench.results.Sheet;
 import dev.longboat.bench.results.Tables;
+import dev.longboat.rig.Peer;
 import dev.longboat.rig.Scratch;
 import dev.longboat.rig.ServerProcess;
+import dev.longboat.rig.ServerSettings;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,16 +32,21 @@ public final class KubernetesExperiment extends EtcdExperiment {
     /// Kubernetes compacts, so etcd never has more history than this.
     private static final int ETCD_MINUTES = 10;
 
+    /// The file in which a kept directory names its [History], once that is written.
+    private static final String FILLED_FILE = "filled";
+
     /// What happens beside the writes, or just before them.
     enum Scene {
-        FILLED("just filled"),
-        LIST("beside the list"),
-        KILL("beside the list after a kill");
+        FILLED,
+        LIST,
+        KILL;
 
-        private final String title;
-
-        Scene(String title) {
-            this.title = title;
+        String title(boolean isReused) {
+            return switch (this) {
+                case FILLED -> isReused ? "reopened" : "just filled";
+                case LIST -> isReused ? "reopened and beside the list" : "beside the list";
+                case KILL -> "beside the list after a kill";
+            };
         }
     }
 
@@ -65,14 +74,24 @@ public final class KubernetesExperiment extends EtcdExperiment {
             new Column("CPU s", "server_cpu_s", 1),
             new Column("client's CPU s", "client_cpu_s", 1));
 
+    @Option(
+            names = "--systems",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Some of longboat and etcd (default both), and NAME=FILE for the lbserver of any build.")
+    private List<String> systems = List.of("longboat", ETCD);
+
     @Option(names = "--scenes", split = ",", paramLabel = "NAME", description = "Any of filled, list and kill.")
     private List<Scene> scenes = List.of(Scene.values());
 
     @Option(names = "--nodes", paramLabel = "N", description = "Workers with 30 Pods each (default ${DEFAULT-VALUE}).")
     private int nodes = 5000;
 
-    @Option(names = "--minutes", paramLabel = "N", description = "History of heartbeats (default ${DEFAULT-VALUE}).")
+    @Option(names = "--minutes", paramLabel = "N", description = "Length of the history (default ${DEFAULT-VALUE}).")
     private int minutes = 60;
+
+    @Option(names = "--mix", paramLabel = "NAME", description = "The history: heartbeats (default), or all four kinds.")
+    private History.Mix mix = History.Mix.HEARTBEATS;
 
     @Option(names = "--seconds", paramLabel = "S", description = "Length of a scene (default ${DEFAULT-VALUE}).")
     private double seconds = 30;
@@ -80,55 +99,124 @@ public final class KubernetesExperiment extends EtcdExperiment {
     @Option(names = "--warm-up", paramLabel = "S", description = "For this program's JIT (default ${DEFAULT-VALUE}).")
     private int warmUp = 4;
 
+    @Option(names = "--keep", paramLabel = "DIR", description = "Keep the data in DIR/NAME, and fill them only once.")
+    private Optional<Path> keep = Optional.empty();
+
+    @Option(names = "--server-options", paramLabel = "WORDS", description = "LB_JAVA_OPTS for the servers alone.")
+    private Optional<String> javaOptions = Optional.empty();
+
     public KubernetesExperiment() {
         super(NAME, Sheet.KUBERNETES);
     }
 
     @Override
-    String extent() {
+    String extent() throws IOException {
         require(nodes >= 1 && nodes <= 100_000, "--nodes must be from 1 to 100000");
         require(seconds > 0 && minutes >= 0 && warmUp >= 0, "--seconds must be above 0, and no time below 0");
-        return "--nodes " + nodes + " --minutes " + minutes + " --seconds " + seconds;
+        for (String system : systems) {
+            require(
+                    system.matches("longboat|etcd|(?!etcd=)\\w[\\w.-]*=.+"),
+                    "--systems: '" + system + "' is not longboat, etcd or NAME=FILE");
+        }
+        require(!systems.isEmpty() && names().size() == systems.size(), "--systems needs different names");
+        for (String system : names()) {
+            launcher(system).ifPresent(EtcdExperiment::requireProgram);
+            var _ = isKept(system);
+        }
+        return new History(nodes, minutes, mix) + " --seconds " + seconds
+                + javaOptions.map(words -> " --server-options=" + words).orElse("");
+    }
+
+    private List<String> names() {
+        return systems.stream().map(text -> text.split("=", 2)[0]).distinct().toList();
+    }
+
+    private Optional<Path> launcher(String system) {
+        return systems.stream()
+                .filter(text -> text.startsWith(system + "="))
+                .findFirst()
+                .map(text -> Path.of(text.split("=", 2)[1]));
+    }
+
+    private History history(String system) {
+        return new History(nodes, system.equals(ETCD) ? Math.min(minutes, ETCD_MINUTES) : minutes, mix);
+    }
+
+    /// Returns whether `--keep` has the history of a system already, and refuses other data there.
+    private boolean isKept(String system) throws IOException {
+        if (keep.isEmpty()) {
+            return false;
+        }
+        require(!Files.isRegularFile(keep.get()), "--keep: " + keep.get() + " is no directory");
+        Path own = keep.get().resolve(system);
+        if (!Files.exists(ServerSettings.below(own).data())) {
+            return false;
+        }
+        Path marker = own.resolve(FILLED_FILE);
+        String found = Files.exists(marker) ? Files.readString(marker) : "no finished filling";
+        require(
+                found.equals(history(system).toString()),
+                "--keep: " + own + " has the data of " + found + ", but this run needs " + history(system)
+                        + "; remove it, or name another directory");
+        return true;
     }
 
     @Override
-    List<Row> measure(Path directory) throws IOException, InterruptedException {
-        try (ServerProcess other = start(ETCD, directory.resolve("warm-up"), 1)) {
-            fill(other.port(), 50, 0);
+    boolean needsEtcd() {
+        return systems.contains(ETCD);
+    }
+
+    @Override
+    boolean isDone(Rows known) {
+        return known.distinct("system").containsAll(names());
+    }
+
+    @Override
+    ServerSettings settings(String system, ServerSettings usual) {
+        ServerSettings own = launcher(system).map(usual::launcher).orElse(usual);
+        return javaOptions.map(words -> own.with("LB_JAVA_OPTS", words)).orElse(own);
+    }
+
+    @Override
+    List<Row> measure(Path directory, Rows known) throws IOException, InterruptedException {
+        // etcd is best for the warm-up, because it has no JIT of its own.
+        String partner = Peer.ETCD.missing().isEmpty() ? ETCD : names().getFirst();
+        try (ServerProcess other = start(partner, directory.resolve("warm-up"), 1)) {
+            new History(50, 0, mix).fill(other.port());
             for (int second = 0; second < warmUp; second++) {
                 new SteadyWrites(50, 1500, 1).play(other.port(), true, System.nanoTime());
             }
         }
-        List<Row> rows = new ArrayList<>(measure("longboat", directory, minutes));
-        rows.addAll(measure(ETCD, directory, Math.min(minutes, ETCD_MINUTES)));
+        List<Row> rows = new ArrayList<>();
+        for (String system : names()) {
+            if (known.where("system", system).isEmpty()) {
+                rows.addAll(play(system, keep.orElse(directory)));
+                Scratch.remove(directory.resolve(system));
+            }
+        }
         return rows;
     }
 
-    /// Writes all Pods and Leases, and then the heartbeats of some minutes.
-    static void fill(int port, int nodes, int minutes) {
-        try (EtcdClient client = new EtcdClient(port);
-                TxnBatches batches = new TxnBatches(client, 128, 8)) {
-            for (int pod = 0; pod < nodes * Kind.PODS_PER_NODE; pod++) {
-                batches.add(EtcdClient.putOp(Kind.POD.key(pod), Kind.POD.value(pod)));
-            }
-            for (long write = 0; write < nodes * (1L + minutes * Kind.HEARTBEATS_PER_MINUTE); write++) {
-                batches.add(Kind.LEASE.put(nodes, write));
-            }
-        }
-    }
-
-    private List<Row> measure(String system, Path directory, int history) throws IOException, InterruptedException {
+    private List<Row> play(String system, Path directory) throws IOException, InterruptedException {
         List<Row> rows = new ArrayList<>();
         long self = ProcessHandle.current().pid();
+        boolean isReused = isKept(system);
+        long startNanos = System.nanoTime();
         ServerProcess server = start(system, directory, 1);
         try {
-            System.err.println(system + ": filling");
-            fill(server.port(), nodes, history);
+            if (!isReused) {
+                System.err.println(system + ": filling");
+                Path marker = directory.resolve(system).resolve(FILLED_FILE);
+                Files.deleteIfExists(marker);
+                history(system).fill(server.port());
+                Files.writeString(marker, history(system).toString());
+            }
             for (Scene scene : scenes) {
-                System.err.println(system + ": " + scene.title);
-                long beginNanos = System.nanoTime();
-                Row row = Row.EMPTY.with("system", system).with("scene", scene.title);
-                if (scene == Scene.KILL) {
+                System.err.println(system + ": " + scene.title(isReused));
+                boolean isJustStarted = isReused && rows.isEmpty(); // Every run ends with a kill.
+                long beginNanos = isJustStarted ? startNanos : System.nanoTime();
+                Row row = Row.EMPTY.with("system", system).with("scene", scene.title(isReused));
+                if (scene == Scene.KILL && !isJustStarted) {
                     server.close();
                     server = start(system, directory, 1);
                 }
@@ -143,14 +231,13 @@ public final class KubernetesExperiment extends EtcdExperiment {
                         .with("server_rss_bytes", used.residentBytes())
                         .with("directory_bytes", Results.bytesIn(server.directory()));
                 rows.add(
-                        scene == Scene.KILL
+                        scene == Scene.KILL || isJustStarted
                                 ? row.with("start_ms", server.startup().toMillis())
                                 : row.with("recovered_s", ""));
             }
             return rows;
         } finally {
             server.close();
-            Scratch.remove(directory.resolve(system));
         }
     }
 

@@ -93,7 +93,7 @@ public final class QuietExperiment extends EtcdExperiment {
     }
 
     @Override
-    List<Row> measure(Path directory) throws IOException {
+    List<Row> measure(Path directory, Rows known) throws IOException {
         try (Quiet other = load(ETCD, directory.resolve("warm-up"))) {
             for (long start = System.nanoTime(), call = 0; (System.nanoTime() - start) / 1e9 < warmUp; call++) {
                 Job.values()[(int) (call % Job.values().length)].run(other.client(), call);

@@ -3,13 +3,20 @@ package dev.longboat.bench.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.longboat.bench.Launcher;
+import dev.longboat.bench.LbBench;
+import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
+import dev.longboat.bench.results.Sheet;
 import dev.longboat.junit.EtcdExtension;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -78,6 +85,28 @@ final class AgedExperimentTest {
                 .singleElement()
                 .asString()
                 .contains("tenth");
+    }
+
+    @Test
+    void systemThatIsLeftOut_setsNoAim() {
+        Row ours = times(900, 900).with("system", AgedExperiment.LONGBOAT);
+
+        assertThat(AgedExperiment.misses(new Rows(List.of(ours)))).isEmpty();
+    }
+
+    @Test
+    void without_leavesOutItsParts(@TempDir Path directory) throws IOException {
+        String line = "aged --scenes=lock --days=0.001 --seconds=0 --warm-up=0 --out=" + directory + " --without=";
+        try (Launcher launcher = new Launcher(directory)) {
+            assertThat(LbBench.program().execute((line + "lock").split(" "))).isEqualTo(2);
+            assertThat(LbBench.program().execute((line + "etcd,tenth,restart").split(" ")))
+                    .isZero();
+
+            assertThat(launcher.starts()).hasSize(1);
+        }
+        assertThat(new Results(directory).rows(Sheet.AGED))
+                .map(row -> row.text("system") + " " + row.text("phase"))
+                .containsExactly("Longboat warm");
     }
 
     private static List<String> misses(Row ours, Row etcd, Row tenth) {

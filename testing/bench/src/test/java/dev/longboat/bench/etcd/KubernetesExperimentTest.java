@@ -4,19 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.longboat.bench.Launcher;
+import dev.longboat.bench.LbBench;
+import dev.longboat.bench.results.Results;
 import dev.longboat.bench.results.Row;
 import dev.longboat.bench.results.Rows;
+import dev.longboat.bench.results.Sheet;
 import dev.longboat.etcdproto.KVGrpc;
 import dev.longboat.etcdproto.KeyValue;
 import dev.longboat.etcdproto.RangeRequest;
 import dev.longboat.etcdproto.RequestOp;
 import dev.longboat.etcdproto.TxnRequest;
 import dev.longboat.junit.EtcdExtension;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,20 +38,75 @@ final class KubernetesExperimentTest {
 
     private int filled() {
         int port = server.endpoint().getPort();
-        KubernetesExperiment.fill(port, 1, 0);
+        new History(1, 0, History.Mix.HEARTBEATS).fill(port);
         return port;
     }
 
     @Test
     void history_hasTheWritesOfItsTime() throws InterruptedException {
         int port = server.endpoint().getPort();
-        KubernetesExperiment.fill(port, 2, 120);
+        new History(2, 120, History.Mix.HEARTBEATS).fill(port);
 
         try (EtcdClient client = new EtcdClient(port)) {
             assertThat(versions(client, Kind.LEASE)).containsExactly(721L, 721L);
             assertThat(versions(client, Kind.POD)).hasSize(60).containsOnly(1L);
         }
         assertThat(new SteadyWrites(2, 500, 0.1).play(port, true, 0).cells()).containsKeys("p99_ms", "list_s");
+    }
+
+    @Test
+    void mixOfAll_hasEveryKind_andTheEventsOfAnHour() {
+        int port = server.endpoint().getPort();
+        new History(2, 120, History.Mix.ALL).fill(port);
+
+        try (EtcdClient client = new EtcdClient(port)) {
+            assertThat(versions(client, Kind.LEASE)).containsExactly(721L, 721L);
+            assertThat(versions(client, Kind.STATUS)).containsExactly(24L, 24L);
+            assertThat(versions(client, Kind.POD)).hasSize(60).contains(2L);
+            assertThat(versions(client, Kind.EVENT)).hasSize(25).containsOnly(1L);
+        }
+    }
+
+    @Test
+    void keptData_areFilledOnce_andServeNoOtherHistory(@TempDir Path directory) throws IOException {
+        try (Launcher launcher = new Launcher(directory)) {
+            String line = "kubernetes --nodes=1 --minutes=1 --seconds=0.01 --warm-up=0 --scenes=filled"
+                    + " --server-options=-Xms8m --systems=new=" + launcher.file()
+                    + " --keep=" + directory.resolve("kept") + " --out=" + directory;
+            for (String scene : List.of("just filled", "reopened")) {
+                assertThat(LbBench.program().execute(line.split(" "))).isZero();
+                assertThat(new Results(directory).rows(Sheet.KUBERNETES))
+                        .map(row -> row.text("system") + ": " + row.text("scene"))
+                        .containsExactly("new: " + scene);
+            }
+            assertThat(launcher.starts()).isNotEmpty().containsOnly("-Xms8m");
+            assertThat(refusal(line + " --mix=all")).contains("has the data of --nodes 1 --minutes 1 --mix heartbeats");
+
+            Files.delete(directory.resolve("kept/new/filled"));
+
+            assertThat(refusal(line)).contains("no finished filling");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --systems=redis       | is not longboat, etcd or NAME=FILE
+            --systems=etcd=x      | is not longboat, etcd or NAME=FILE
+            --systems=../up=x     | is not longboat, etcd or NAME=FILE
+            --systems=etcd,etcd   | different names
+            --systems=old=missing | missing is no program
+            --mix=some            | HEARTBEATS
+            --keep=pom.xml        | is no directory
+            """)
+    void wrongOption_isExplained(String option, String explanation) {
+        assertThat(refusal("kubernetes " + option)).contains(explanation);
+    }
+
+    private static String refusal(String line) {
+        StringWriter errors = new StringWriter();
+        assertThat(LbBench.program().setErr(new PrintWriter(errors)).execute(line.split(" ")))
+                .isEqualTo(2);
+        return errors.toString();
     }
 
     private static List<Long> versions(EtcdClient client, Kind kind) {
