@@ -27,6 +27,9 @@ final class AllExperiments implements Callable<Integer> {
             description = "All figures that the docs mark, in one to two hours and with 50 GB of disk.")
     private boolean report;
 
+    @Option(names = "--full", description = "Long slices and larger stores: hours, and 50 GB of disk.")
+    private boolean full;
+
     @Option(
             names = "--trial",
             description = "With --report: tiny stores and slices, to see that every part runs. Fills no page, and"
@@ -71,10 +74,10 @@ final class AllExperiments implements Callable<Integer> {
     }
 
     private List<Plan.Part> parts() {
-        if (trial && !report) {
-            throw new IllegalArgumentException("--trial needs --report");
+        if (trial && (full || !report)) {
+            throw new IllegalArgumentException("--trial needs --report, and does not go with --full");
         }
-        List<Plan.Part> parts = new ArrayList<>(report ? Plan.REPORT : Plan.BRIEF);
+        List<Plan.Part> parts = new ArrayList<>(full ? Plan.FULL : report ? Plan.REPORT : Plan.BRIEF);
         if (report) {
             parts.addAll(Plan.PERFORMANCE);
         }

@@ -12,6 +12,8 @@ final class Plan {
     private static final String SMALL_CALLS = " --value-bytes=512 --pairs=20000 --settle=45" + FIVE_SLICES;
     private static final String BATCHES = "engine --batches --systems=store,rocksdb";
     private static final String BESIDE_PEERS = " --batch=100 --gets=1000 --systems=longboat,etcd,redis";
+    private static final String SCALE =
+            "scale --systems=longboat,longboat/unary,longboat/basic,longboat/session,etcd,redis,echo";
 
     /// One run of an experiment.
     ///
@@ -38,6 +40,12 @@ final class Plan {
         }
     }
 
+    /// The basic API sends a prefix as one message, of at most 256 MiB.
+    private static final Part GET_PREFIX =
+            new Part("prefix --pairs=32000 --rounds=9 --systems=longboat,longboat/basic,etcd", 45);
+
+    private static final Part CORRECTNESS = new Part("correctness --rounds=50 --operations=10000", 480);
+
     /// A first impression of the three experiments.
     static final List<Part> BRIEF = List.of(
             new Part("latency --pairs=10000 --value-bytes=4k" + SHORT, 70),
@@ -48,18 +56,24 @@ final class Plan {
     /// The figures of docs/report.md.
     static final List<Part> REPORT = List.of(
             new Part("latency --reuse --data-bytes=16m --settle=120" + THREE_SLICES, 750),
-            new Part(
-                    "scale --systems=longboat,longboat/unary,longboat/basic,longboat/session,etcd,redis,echo"
-                            + " --pairs=10000 --clients=1,2,4,8,16,32,64 --settle=45" + THREE_SLICES,
-                    580),
+            new Part(SCALE + " --pairs=10000 --clients=1,2,4,8,16,32,64 --settle=45" + THREE_SLICES, 580),
             new Part("restart --pairs=100000 --times=2" + BESIDE_PEERS, 135),
             // Ten million would exceed etcd's quota of 8 GiB, and Redis keeps all pairs in memory.
             new Part("restart --pairs=1000000 --times=1" + BESIDE_PEERS, 440, 12),
             new Part("restart --pairs=10000000 --times=2 --batch=100 --gets=1000 --systems=longboat", 870, 50),
             new Part("prefix --pairs=64000 --rounds=9", 70),
-            // The basic API sends a prefix as one message, of at most 256 MiB.
-            new Part("prefix --pairs=32000 --rounds=9 --systems=longboat,longboat/basic,etcd", 45),
-            new Part("correctness --rounds=50 --operations=10000", 480));
+            GET_PREFIX,
+            CORRECTNESS);
+
+    /// The same figures with long slices and larger stores, which are loaded by single puts.
+    static final List<Part> FULL = List.of(
+            new Part("latency --slices=3 --seconds=4 --warm-up=3", 1300),
+            new Part(SCALE + " --pairs=100000 --clients=1,2,4,8,16,32,64 --slices=3 --seconds=3 --warm-up=2", 1600, 12),
+            new Part("restart --pairs=100000,1000000 --systems=longboat,etcd,redis", 1300, 12),
+            new Part("restart --pairs=10000000 --systems=longboat", 870, 50),
+            new Part("prefix --pairs=64000 --rounds=9", 70),
+            GET_PREFIX,
+            CORRECTNESS);
 
     /// The figures of docs/performance.md that are not in the report.
     static final List<Part> PERFORMANCE = List.of(

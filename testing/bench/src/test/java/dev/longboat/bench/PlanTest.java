@@ -22,7 +22,7 @@ final class PlanTest {
     @Test
     void everyPart_isACommandOfTheProgram() {
         var program = LbBench.program();
-        Stream.of(Plan.BRIEF, Plan.REPORT, Plan.PERFORMANCE)
+        Stream.of(Plan.BRIEF, Plan.REPORT, Plan.FULL, Plan.PERFORMANCE)
                 .flatMap(List::stream)
                 .flatMap(part -> Stream.of(part, part.trial()))
                 .forEach(part -> assertThat(program.parseArgs((part.command() + " --resume --out=x").split(" "))
@@ -46,6 +46,20 @@ final class PlanTest {
 
         assertThat(results.rows(Sheet.FIGURES)).isEmpty();
         assertThat(directory.resolve("report.html")).exists();
+    }
+
+    @Test
+    void fullReport_isTheLongPartsAndThoseOfPerformance() throws IOException {
+        Results results = new Results(directory);
+        markDone(results, Plan.FULL);
+        markDone(results, Plan.PERFORMANCE);
+
+        assertThat(LbBench.program().execute("all", "--report", "--full", "--out=" + directory))
+                .isZero();
+
+        assertThat(results.rows(Sheet.FIGURES)).isEmpty();
+        assertThat(LbBench.program().execute("all", "--report", "--full", "--trial", "--list"))
+                .isEqualTo(2);
     }
 
     @Test
