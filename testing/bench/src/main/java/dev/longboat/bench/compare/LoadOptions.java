@@ -1,5 +1,6 @@
 package dev.longboat.bench.compare;
 
+import dev.longboat.bench.load.Distribution;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.bench.results.Threshold;
 import java.time.Duration;
@@ -39,6 +40,12 @@ public final class LoadOptions {
     private List<Integer> reads = List.of();
 
     @Option(
+            names = "--distribution",
+            paramLabel = "NAME",
+            description = "How pairs are chosen: ${COMPLETION-CANDIDATES} (default ${DEFAULT-VALUE}).")
+    private Distribution distribution = Distribution.UNIFORM;
+
+    @Option(
             names = "--clients",
             paramLabel = "N",
             split = ",",
@@ -75,7 +82,10 @@ public final class LoadOptions {
 
     /// Returns a workload changed according to these options.
     Workload applied(Workload workload) {
-        return workload.withInFlight(inFlight).withPerSecond(perSecond).withOperations(operations);
+        return workload.withDistribution(distribution)
+                .withInFlight(inFlight)
+                .withPerSecond(perSecond)
+                .withOperations(operations);
     }
 
     List<Integer> reads(Integer... fallback) {

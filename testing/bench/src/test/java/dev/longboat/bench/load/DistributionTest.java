@@ -49,6 +49,23 @@ final class DistributionTest {
         assertThat(IntStream.of(counts)).allMatch(count -> count > 700 && count < 1300);
     }
 
+    @Test
+    void zipfian_choosesTheFirstRankTwiceAsOftenAsTheSecond() {
+        int[] counts = IntStream.of(counts(Distribution.ZIPFIAN, 1000)).sorted().toArray();
+        assertThat(counts[999]).isBetween(12_000, 14_000);
+        assertThat(counts[998]).isBetween(6_000, 7_500);
+    }
+
+    @Test
+    void latest_readsMostlyWhatWasWrittenLast() {
+        Distribution.Chooser chooser = Distribution.LATEST.chooser(1000);
+        SplittableRandom random = new SplittableRandom(1);
+        long hits = IntStream.range(0, DRAWS)
+                .filter(_ -> chooser.write(random) == chooser.read(random))
+                .count();
+        assertThat(hits).isBetween(12_000L, 14_000L);
+    }
+
     private static int[] counts(Distribution distribution, int pairs) {
         Distribution.Chooser chooser = distribution.chooser(pairs);
         SplittableRandom random = new SplittableRandom(1);
