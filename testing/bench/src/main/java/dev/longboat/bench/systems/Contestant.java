@@ -21,12 +21,14 @@ public record Contestant(Product product, String door) {
     public static Contestant parse(String text) {
         String[] sides = text.split("=", 2);
         String[] parts = sides[0].split("/", 2);
+        if (parts[0].matches("lmdb|mvstore|.*-embedded")) {
+            throw new IllegalArgumentException("only 'engine --batches' measures " + parts[0]);
+        }
         Product product = sides.length < 2 ? Product.named(parts[0]) : build(parts[0], Path.of(sides[1]));
         return new Contestant(product, parts.length < 2 ? "" : parts[1]);
     }
 
     private static Product build(String name, Path launcher) {
-
         return name.endsWith(Product.CLUSTER_SUFFIX) ? Product.cluster(name, launcher) : Product.server(name, launcher);
     }
 

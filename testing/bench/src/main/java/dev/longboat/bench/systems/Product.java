@@ -1,6 +1,7 @@
 package dev.longboat.bench.systems;
 
 import dev.longboat.api.Key;
+import dev.longboat.api.Retention;
 import dev.longboat.bench.load.Clients;
 import dev.longboat.bench.load.Workload;
 import dev.longboat.engine.Store;
@@ -75,6 +76,13 @@ public record Product(
     static final List<Product> ALL = List.of(
             server("longboat", ServerSettings.ours()),
             new Product(
+                    "longboat-secure",
+                    List.of("", "session"),
+                    Loading.BY_SESSIONS,
+                    () -> "lbserver --secure; our client with a token whose role grants 100 ranges of keys",
+                    Optional::empty,
+                    SecureServer::start),
+            new Product(
                     ETCD_API,
                     Loading.BY_MANY,
                     () ->
@@ -107,7 +115,14 @@ public record Product(
                     "store",
                     () -> "dev.longboat.engine.Store with defaults, every put synced",
                     directory -> new StoreConnection(Store.open(directory, StoreOptions.defaults()))),
-            library("rocksdb", RocksDb::settings, RocksDb::new));
+            library(
+                    "store-newest",
+                    () -> "like store, but only the newest version of a key is kept",
+                    directory -> new StoreConnection(Store.open(
+                            directory,
+                            StoreOptions.builder().retention(Retention.newest()).build()))),
+            library("rocksdb", () -> RocksDb.settings(false), RocksDb::new),
+            library("rocksdb-blob", () -> RocksDb.settings(true), directory -> new RocksDb(directory, true)));
 
     /// Makes a product that has one door and runs everywhere.
     private Product(String name, Loading loading, Supplier<String> settings, Starter starter) {

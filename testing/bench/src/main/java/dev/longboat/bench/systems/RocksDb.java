@@ -19,6 +19,7 @@ import org.rocksdb.WriteOptions;
 public class RocksDb implements BlockingConnection {
     private static final long CACHE_BYTES = 384L << 20;
     private static final int BLOOM_BITS = 10;
+    private static final int BLOB_BYTES_MIN = 256;
 
     static {
         RocksDB.loadLibrary();
@@ -34,14 +35,22 @@ public class RocksDb implements BlockingConnection {
     protected final RocksDB db;
 
     protected RocksDb(Path directory) throws RocksDBException {
+        this(directory, false);
+    }
+
+    /// @param hasBlobs whether values are stored apart from their keys, in blob files
+    RocksDb(Path directory, boolean hasBlobs) throws RocksDBException {
+        if (hasBlobs) {
+            options.setEnableBlobFiles(true).setMinBlobSize(BLOB_BYTES_MIN);
+        }
         db = RocksDB.open(options, directory.toString());
     }
 
-    static String settings() {
+    static String settings(boolean hasBlobs) {
         return "RocksDB " + RocksDB.rocksdbVersion()
                 + " (JNI), every put synced (its own group commit), Bloom filter of "
                 + BLOOM_BITS + " bits, block cache of " + Bytes.text(CACHE_BYTES)
-                + ", otherwise defaults";
+                + (hasBlobs ? ", blob files from " + BLOB_BYTES_MIN + " bytes on" : "") + ", otherwise defaults";
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.longboat.bench.systems;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /// Tests the names of contestants, which consist of a product and a door.
@@ -31,10 +32,19 @@ final class ContestantTest {
     }
 
     @Test
+    void libraryThatNeedsItsOwnProcess_isSentToTheBatches() {
+        for (String name : List.of("lmdb", "mvstore", "old-embedded=bin/lbserver")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> Contestant.parse(name))
+                    .withMessageContaining("engine --batches");
+        }
+    }
+
+    @Test
     void unknownSystemOrDoor_isRefusedWithThoseThatThereAre() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Contestant.parse("mongo"))
-                .withMessageContaining("longboat, longboat-etcd, etcd, redis");
+                .withMessageContaining("longboat, longboat-secure, longboat-etcd, etcd, redis");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Contestant.parse("etcd/session"))
                 .withMessageContaining("etcd has no API 'session'");

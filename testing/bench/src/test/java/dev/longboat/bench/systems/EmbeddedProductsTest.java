@@ -2,6 +2,7 @@ package dev.longboat.bench.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.longboat.bench.Launcher;
 import dev.longboat.bench.load.Clients;
 import dev.longboat.bench.load.LiveLine;
 import dev.longboat.bench.load.Pair;
@@ -15,15 +16,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// Tests that every library in the comparison keeps what several clients put, and still has it when
-/// it is opened again.
+/// Tests that every library in the comparison, and the secure server, keeps what several clients
+/// put, and still has it when it is opened again.
 final class EmbeddedProductsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"store", "rocksdb"})
+    @ValueSource(strings = {"store", "store-newest", "rocksdb", "rocksdb-blob", "longboat-secure"})
     @Tag("ci")
     void pairs_areThereAgainAfterReopening(String name, @TempDir Path directory) throws Exception {
+        try (var _ = new Launcher(directory)) {
+            loadAndReopen(Product.named(name), directory);
+        }
+    }
+
+    private static void loadAndReopen(Product product, Path directory) throws Exception {
         Workload workload = Workload.of(200, 700);
-        Product product = Product.named(name);
         assertThat(product.missing().get()).isEmpty();
         assertThat(product.settings().get()).isNotBlank();
         try (Target target = product.starter().start(directory.resolve("data"), workload);
@@ -36,7 +42,7 @@ final class EmbeddedProductsTest {
                 Pair pair = workload.dataset().pair(i);
                 pair.check(connection.read(pair.key()).join());
             }
-            assertThat(connection.read("nothing").join()).isEmpty();
+            assertThat(connection.read(workload.dataset().key(200)).join()).isEmpty();
         }
     }
 }
