@@ -17,9 +17,11 @@ import dev.longboat.bench.sites.SitesLab;
 import dev.longboat.rig.Isolation;
 import dev.longboat.rig.LoopDisk;
 import dev.longboat.rig.LoopDisk.FileSystem;
+import dev.longboat.rig.Peer;
 import dev.longboat.rig.Tool;
 import dev.longboat.rig.Volume;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -71,17 +73,23 @@ final class LabCommand implements Callable<Integer> {
             description = "For cluster and sites: these faults.")
     private Map<String, Integer> faults = new HashMap<>();
 
+    @Option(
+            names = "--against",
+            paramLabel = "PEER",
+            split = ",",
+            description = "For crash: then do the same to redis or etcd, which does not change the exit code.")
+    private List<Peer> peers = List.of();
+
     @Mixin
     private HostileLab hostile = new HostileLab();
 
     @Override
     public Integer call() throws Exception {
+        if (!peers.isEmpty() && kind != Kind.CRASH) {
+            throw new IllegalArgumentException("--against goes only with crash");
+        }
         return switch (kind) {
-            case CRASH ->
-                inDirectory(
-                        "SIGKILL under load",
-                        Optional.empty(),
-                        volume -> new CrashLab(volume, Fault.KILL, trial).run());
+            case CRASH -> crash();
             case POWER_CUT ->
                 onDisk("Power cuts on " + fs, 1024, disk -> new CrashLab(disk, new PowerCut(disk), trial).run());
             case BAD_DISK -> trial.run("EIO under load", BadDisk.missing(), this::badDisk);
@@ -138,6 +146,21 @@ final class LabCommand implements Callable<Integer> {
             work.run(volume);
             trial.keepIfWanted(volume::keep, volume.directory());
         }
+    }
+
+    private int crash() throws Exception {
+        int status = inDirectory(
+                "SIGKILL under load", Optional.empty(), volume -> new CrashLab(volume, Fault.KILL, trial).run());
+        for (Peer peer : peers) {
+            Trial own = trial.against(peer.toString());
+            own.run("SIGKILL under load: " + peer, peer.missing(), () -> {
+                try (Volume volume = new Volume()) {
+                    new CrashLab(volume, new Fault.KillPeer(Optional.of(peer)), own).run();
+                    own.keepIfWanted(volume::keep, volume.directory());
+                }
+            });
+        }
+        return status;
     }
 
     private void badDisk() throws Exception {

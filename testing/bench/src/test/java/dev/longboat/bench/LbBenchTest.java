@@ -22,7 +22,15 @@ final class LbBenchTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lab", "lab flood", "lab cluster --faults flood=1", "lab sites --faults cut=-1"})
+    @ValueSource(
+            strings = {
+                "lab",
+                "lab flood",
+                "lab cluster --faults flood=1",
+                "lab sites --faults cut=-1",
+                "lab crash --against mongo",
+                "lab damage --against etcd"
+            })
     void unknownFault_isWrongUsage(String line) {
         assertThat(LbBench.program().execute(line.split(" ", -1))).isEqualTo(2);
     }

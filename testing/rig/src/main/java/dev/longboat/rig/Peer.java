@@ -68,7 +68,8 @@ public enum Peer {
                 "--log-level=error"));
     }
 
-    Connection connect(int port) {
+    /// Connects a client to the server on this port.
+    public Connection connect(int port) {
         return switch (this) {
             case ETCD -> new EtcdConnection("127.0.0.1:" + port);
             case REDIS -> new RedisConnection(port);

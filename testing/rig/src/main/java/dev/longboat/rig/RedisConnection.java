@@ -26,6 +26,9 @@ final class RedisConnection implements BlockingConnection {
 
     @Override
     public boolean apply(Change change) {
+        if (change.isDelete()) {
+            return jedis.del(change.key()) > 0;
+        }
         jedis.set(bytes(change.key()), change.value().orElseThrow().bytes());
         return true;
     }
@@ -36,11 +39,22 @@ final class RedisConnection implements BlockingConnection {
             return BlockingConnection.super.write(changes);
         }
         try (AbstractTransaction transaction = jedis.multi()) {
-            changes.forEach(change -> transaction.set(
-                    bytes(change.key()), change.value().orElseThrow().bytes()));
+            for (Change change : changes) {
+                change.value()
+                        .ifPresentOrElse(
+                                value -> transaction.set(bytes(change.key()), value.bytes()),
+                                () -> transaction.del(change.key()));
+            }
             transaction.exec();
+            return CompletableFuture.completedFuture(new Answer.Done(0));
+        } catch (JedisException e) {
+            return CompletableFuture.completedFuture(new Answer.Unknown(e.toString()));
         }
-        return CompletableFuture.completedFuture(new Answer.Done(0));
+    }
+
+    @Override
+    public List<String> keys(String prefix) {
+        return jedis.keys(prefix + "*").stream().sorted().toList();
     }
 
     private static byte[] bytes(String key) {

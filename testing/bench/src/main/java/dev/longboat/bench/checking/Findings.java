@@ -48,8 +48,8 @@ public final class Findings {
     }
 
     /// Prints a table, and the first violations.
-    void print() {
-        System.out.println("\n| | Longboat |\n| --- | ---: |");
+    void print(String system) {
+        System.out.println("\n| | " + system + " |\n| --- | ---: |");
         row("faults under load", rounds);
         row("writes acknowledged", tally.writes());
         row("requests never answered", tally.doubts());

@@ -31,11 +31,24 @@ public final class Trial {
 
     public final Findings findings = new Findings();
 
+    private String system = "Longboat";
     private final long startNanos = System.nanoTime();
 
     /// Makes all rounds of a fault test.
     public interface Rounds {
         void run() throws Exception;
+    }
+
+    /// Returns a new run with the same options, for another system.
+    public Trial against(String peer) {
+        Trial other = new Trial();
+        other.system = peer;
+        other.rounds = rounds;
+        other.minutes = minutes;
+        other.clients = clients;
+        other.seed = seed;
+        other.keep = keep;
+        return other;
     }
 
     public boolean hasTime() {
@@ -67,7 +80,7 @@ public final class Trial {
         }
         System.out.println(title + ", seed " + seed);
         all.run();
-        findings.print();
+        findings.print(system);
         if (!findings.isClean()) {
             return 1;
         }

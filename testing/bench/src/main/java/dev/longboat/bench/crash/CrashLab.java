@@ -54,7 +54,7 @@ public final class CrashLab extends Lab {
         findings.count("stores", 1);
         List<ClientMix> each =
                 IntStream.range(0, trial.clients).mapToObj(fault::mix).toList();
-        try (WorkerPool pool = new WorkerPool(each, random, tally)) {
+        try (WorkerPool pool = new WorkerPool(each, fault.peer(), random, tally)) {
             for (int i = 0; i < Trial.ROUNDS_PER_STORE && trial.goesOn(); i++) {
                 round(pool);
             }
@@ -108,8 +108,14 @@ public final class CrashLab extends Lab {
         }
     }
 
+    private ServerProcess launch(Subject ours) throws IOException {
+        return fault.peer().isPresent()
+                ? fault.peer().get().launch(volume.data(), volume.settings().log())
+                : ours.launch(volume, random);
+    }
+
     private ServerProcess start(Subject started) throws IOException {
-        ServerProcess server = started.launch(volume, random);
+        ServerProcess server = launch(started);
         try {
             server.awaitRead();
             findings.time(Subject.FIRST_READ, server.startup());
@@ -123,7 +129,7 @@ public final class CrashLab extends Lab {
 
     /// Harms a server while it starts, or shortly after.
     private void strikeStart() throws IOException, InterruptedException {
-        try (ServerProcess server = fault.subject().launch(volume, random)) {
+        try (ServerProcess server = launch(fault.subject())) {
             long typicalMillis = Math.max(1, findings.median(Subject.FIRST_READ).toMillis());
             TimeUnit.MILLISECONDS.sleep(random.nextLong(typicalMillis));
             fault.strike(server, random, findings);

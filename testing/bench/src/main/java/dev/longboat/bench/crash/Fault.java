@@ -2,8 +2,10 @@ package dev.longboat.bench.crash;
 
 import dev.longboat.bench.checking.ClientMix;
 import dev.longboat.bench.checking.Findings;
+import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Random;
 
 /// Something that a laboratory does to a server at a random moment. Confined to the laboratory's
@@ -17,6 +19,15 @@ public interface Fault {
         return "killed";
     };
 
+    /// Does to a server of another project what [#KILL] does to ours.
+    record KillPeer(Optional<Peer> peer) implements Fault {
+        @Override
+        public String strike(ServerProcess server, Random random, Findings findings)
+                throws IOException, InterruptedException {
+            return KILL.strike(server, random, findings);
+        }
+    }
+
     /// Harms and ends the server, and makes its volume usable again.
     ///
     /// @param findings records violations, and counts what happened
@@ -26,6 +37,11 @@ public interface Fault {
     /// Returns the server that is harmed.
     default Subject subject() {
         return Subject.USUAL;
+    }
+
+    /// Returns the server of another project that is harmed instead.
+    default Optional<Peer> peer() {
+        return Optional.empty();
     }
 
     /// Returns what the client with a number does meanwhile.

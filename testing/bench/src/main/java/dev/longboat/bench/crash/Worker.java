@@ -131,8 +131,15 @@ final class Worker {
         }
     }
 
-    /// Checks every key, one by one and as a range, and some past versions.
+    /// Checks every key, some past versions and the revision.
     void verify(Connection connection) {
+        verifyPresent(connection);
+        memories.forEach(memory -> look(memory.toString(), () -> checkPast(connection, memory)));
+        look("the revision", () -> checkRevision(connection.revision()));
+    }
+
+    /// Checks every key, one by one and as a range.
+    void verifyPresent(Connection connection) {
         List<String> keys = pairs.ledger().keys();
         List<String> small = keys.stream().filter(key -> !workload.isLarge(key)).toList();
         for (int i = 0; i < small.size(); i += connection.window()) {
@@ -141,8 +148,6 @@ final class Worker {
         keys.stream().filter(workload::isLarge).forEach(key -> check(connection, List.of(key)));
         pairs.ledger().torn().forEach(number -> pairs.expect(false, () -> "write " + number + " happened in part"));
         look("the range", () -> pairs.foundKeys(connection.keys(workload.prefix())));
-        memories.forEach(memory -> look(memory.toString(), () -> checkPast(connection, memory)));
-        look("the revision", () -> checkRevision(connection.revision()));
     }
 
     private void check(Connection connection, List<String> keys) {

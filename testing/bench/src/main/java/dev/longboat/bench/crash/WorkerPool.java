@@ -3,9 +3,11 @@ package dev.longboat.bench.crash;
 import dev.longboat.bench.checking.ClientMix;
 import dev.longboat.bench.checking.Tally;
 import dev.longboat.rig.Connection;
+import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -25,15 +27,17 @@ final class WorkerPool implements AutoCloseable {
 
     private final List<Worker> workers;
     private final ExecutorService threads;
+    private final Optional<Peer> peer;
     private final Random random;
     private final Tally tally;
 
-    WorkerPool(List<ClientMix> workload, Random random, Tally tally) {
-
+    /// @param peer whose store it is; empty for ours
+    WorkerPool(List<ClientMix> workload, Optional<Peer> peer, Random random, Tally tally) {
         this.workers = workload.stream()
                 .map(each -> new Worker(each, random.nextLong(), tally))
                 .toList();
         this.threads = Executors.newFixedThreadPool(workload.size());
+        this.peer = peer;
         this.random = random;
         this.tally = tally;
     }
@@ -41,7 +45,8 @@ final class WorkerPool implements AutoCloseable {
     /// Lets all clients check everything that they know of the store.
     void verify(ServerProcess server) throws InterruptedException {
         await(workers.stream()
-                .map(worker -> submit(server, VERIFYING_WINDOW, worker::verify))
+                .map(worker ->
+                        submit(server, VERIFYING_WINDOW, peer.isEmpty() ? worker::verify : worker::verifyPresent))
                 .toList());
     }
 
@@ -92,8 +97,10 @@ final class WorkerPool implements AutoCloseable {
     }
 
     private Future<?> submit(ServerProcess server, int window, Consumer<Connection> duty) {
+        // A client of Redis connects when it is made, so that must happen before the fault.
+        Optional<Connection> early = peer.map(other -> other.connect(server.port()));
         return threads.submit(() -> {
-            try (Connection connection = Subject.connect(server, window)) {
+            try (Connection connection = early.orElseGet(() -> Subject.connect(server, window))) {
                 duty.accept(connection);
             }
         });
