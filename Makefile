@@ -8,7 +8,7 @@ ROUNDS ?= 100
 SEED ?=
 OUT ?= target/bench
 rounds = --rounds $(ROUNDS) $(if $(SEED),--seed $(SEED)) $(if $(FS),--fs $(FS)) \
-	$(if $(MINUTES),--minutes $(MINUTES)) $(if $(FAULTS),--faults $(FAULTS))
+	$(if $(MINUTES),--minutes $(MINUTES)) $(if $(FAULTS),--faults $(FAULTS)) $(if $(AGAINST),--against $(AGAINST))
 pages = --page docs/report.md --page docs/performance.md --page README.md
 # Installs etcd 3.5.16 and Redis where that is possible. Elsewhere lbbench takes those on the path.
 peers = scripts/etcd-tool etcd >/dev/null || true; scripts/tool redis-server >/dev/null || true;
