@@ -45,8 +45,7 @@ final class RatiosTest {
         puts(Ratios.PUTS, "etcd", 32, 3000, 3100, 2900);
 
         assertThat(Headline.of(Ratios.all(new Results(directory))).rows())
-                .containsExactly(
-                        List.of("writes a second, 512 B, 32 clients", "etcd's", "5,000 (4,000–6,000)", "3,000"));
+                .containsExactly(List.of("writes a second, 512 B", "etcd's", "5,000 (4,000–6,000)", "3,000", ""));
     }
 
     private void puts(String experiment, String system, int clients, long... slicesPerSecond) throws IOException {
