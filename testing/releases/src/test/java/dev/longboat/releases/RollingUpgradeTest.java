@@ -67,7 +67,7 @@ final class RollingUpgradeTest {
     private static void tryTheNewReleaseAndGoBack(RecipeShell shell, UpgradeLoad load, ClientOptions options)
             throws IOException {
         shell.run("kill $n1; wait $n1; bin/lbserver $OPTIONS1 --etcd-port 8080 & n1=$!");
-        shell.run(STATUS, HEALTHY);
+        shell.run(STATUS, HEALTHY + " New features wait until n2 and n3 are upgraded.");
         try (LongboatClient first = LongboatClient.connect(shell.localized("localhost:50051"), options)) {
             for (String leader : List.of("n2", "n1")) {
                 await().atMost(Processes.PATIENCE).ignoreExceptions().until(() -> {
