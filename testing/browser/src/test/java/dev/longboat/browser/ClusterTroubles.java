@@ -153,11 +153,11 @@ final class ClusterTroubles {
         for (int i = 0; i < 20; i++) {
             soon(() -> writers.getLast().server().store().put("key", "acknowledged"));
         }
+        long lastTerm = writers.getLast().member().here().getTerm();
         writers.forEach(RunningNode::close);
         Files.move(at.path("n1"), at.path("lost"));
         Files.move(at.path("copy"), at.path("n1"));
-        RunningServer server = at.nodes(plan, "n1", "n2").getFirst().server();
-        soon(() -> server.store().put("other", "value"));
+        RunningServer server = writeAfterTerm(at, plan, lastTerm);
         RunningNode n3 = at.nodes(plan, "n3").getFirst();
         return Trouble.endedBy(server, "lbserver recover --data DIR --to NEW", () -> {
             n3.close();
@@ -166,6 +166,20 @@ final class ClusterTroubles {
             assertThat(at.run(at.server("saved", Map.of()), "get key")).contains("acknowledged");
             startEmpty(at, plan, n3);
         });
+    }
+
+    /// Restarts n1 and n2 until they have written in a later term than n3. Otherwise n3 could win
+    /// an election, and they would be the nodes with entries that the leader lacks.
+    private static RunningServer writeAfterTerm(Installation at, String plan, long term) throws InterruptedException {
+        while (true) {
+            List<RunningNode> nodes = at.nodes(plan, "n1", "n2");
+            RunningNode n1 = nodes.getFirst();
+            soon(() -> n1.server().store().put("other", "value"));
+            if (n1.member().here().getTerm() > term) {
+                return n1.server();
+            }
+            nodes.forEach(RunningNode::close);
+        }
     }
 
     static Trouble emptyFounder(Installation at) throws Exception {
