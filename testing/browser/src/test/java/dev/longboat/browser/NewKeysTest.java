@@ -51,6 +51,12 @@ final class NewKeysTest {
         }
     }
 
+    /// The receipt of an earlier test may still be shown, so this first waits for the dialog to go.
+    private void awaitImportOfOneKey() {
+        soon(() -> assertThat(page.texts("dialog")).isEmpty());
+        page.sees(".receipt", "Imported 1 key");
+    }
+
     private String valueOf(String key) {
         return client.get(key).orElseThrow().value().text();
     }
@@ -150,7 +156,7 @@ final class NewKeysTest {
         page.sees(".plan-item.deleted", "gone");
         inspect("replace");
         page.click("Import 1 key, delete 1 key");
-        page.sees(".receipt", "Imported 1 key");
+        awaitImportOfOneKey();
         assertThat(valueOf("conf/db/port")).isEqualTo("81");
         assertThat(client.get("conf/old")).isEmpty();
 
@@ -173,7 +179,7 @@ final class NewKeysTest {
 
         page.click("Import 1 key");
 
-        page.sees(".receipt", "Imported 1 key");
+        awaitImportOfOneKey();
         assertThat(valueOf("again/A")).isEqualTo("second");
     }
 
