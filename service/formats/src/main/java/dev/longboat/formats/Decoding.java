@@ -63,6 +63,7 @@ record Decoding(TextReader text, Charset encoding) {
         boolean isWhole = head.length < HEAD_BYTES;
         boolean hasMark = Stream.of("\377\376", "\376\377", "\357\273\277").anyMatch(bytes::startsWith);
         boolean isLatin = mayBeLatin
+                && named.isEmpty()
                 && !hasMark
                 && !NOT_LATIN.matcher(bytes).find()
                 && UTF_8.newDecoder()
@@ -72,6 +73,6 @@ record Decoding(TextReader text, Charset encoding) {
         PushbackInputStream all =
                 new PushbackInputStream(isWhole ? InputStream.nullInputStream() : in, head.length + 1);
         all.unread(head);
-        return new Decoding(TextReader.of(all, "", encoding), encoding);
+        return new Decoding(isLatin ? TextReader.presumingLatin(all, "") : TextReader.of(all, "", encoding), encoding);
     }
 }

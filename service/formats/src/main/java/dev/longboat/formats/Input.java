@@ -43,7 +43,7 @@ final class Input extends Reader {
         this.options = options;
         this.documents = documents;
         char[] chars = new char[HEAD_CHARS];
-        this.head = new String(chars, 0, fill(decoding, chars, 0, chars.length));
+        this.head = new String(chars, 0, fill(chars, 0, chars.length));
     }
 
     ReadOptions options() {
@@ -123,7 +123,7 @@ final class Input extends Reader {
         int count = Math.min(length, head.length() - headCharsRead);
         head.getChars(headCharsRead, headCharsRead + count, target, offset);
         headCharsRead += count;
-        count += isShort() ? 0 : fill(decoding, target, offset + count, length - count);
+        count += isShort() ? 0 : fill(target, offset + count, length - count);
         pendingChars += count;
         charsRead += count;
         if (pendingChars > PENDING_CHARS_MAX) {
@@ -133,7 +133,7 @@ final class Input extends Reader {
     }
 
     /// Reads until the target is full or the text ends, and returns the number of characters.
-    private static int fill(Decoding decoding, char[] target, int offset, int length) throws IOException {
+    private int fill(char[] target, int offset, int length) throws IOException {
         int count = 0;
         try {
             while (count < length) {
@@ -145,11 +145,13 @@ final class Input extends Reader {
             }
             return count;
         } catch (MalformedTextException e) {
-            long line = Long.parseLong(e.place().substring(1));
-            throw decoding.encoding().equals(UTF_8)
-                    ? new FormatException(line, Problem.ENCODING)
+            long badLine = Long.parseLong(e.place().substring(1));
+            throw options.encoding().orElse(UTF_8).equals(UTF_8)
+                    ? new FormatException(badLine, Problem.ENCODING)
                     : new FormatException(
-                            line, Problem.NOT_IN_ENCODING, decoding.encoding().name());
+                            badLine,
+                            Problem.NOT_IN_ENCODING,
+                            decoding.encoding().name());
         }
     }
 

@@ -218,6 +218,14 @@ final class PairReaderTest {
     }
 
     @Test
+    void characterOfWindowsFarBehindOneOfLatin_isRefusedWithItsLine() {
+        byte[] file = ("a=é\nb=" + "x".repeat(Input.HEAD_CHARS) + "\nprice=5 \200\n").getBytes(ISO_8859_1);
+
+        assertThatThrownBy(() -> read("a.properties", new ByteArrayInputStream(file)))
+                .hasMessageContainingAll("line 3", "--encoding windows-1252");
+    }
+
+    @Test
     void otherEncoding_isRefusedWithItsLine() {
         assertThatThrownBy(() -> read("a.env", new ByteArrayInputStream("A=1\nB=é\n".getBytes(ISO_8859_1))))
                 .hasMessageContainingAll("line 2: this line is not UTF-8", "--encoding");

@@ -1,6 +1,7 @@
 package dev.longboat.text;
 
 import static java.nio.charset.CodingErrorAction.REPLACE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayInputStream;
@@ -36,16 +37,20 @@ public final class TextReader extends Reader {
     private final @Nullable ByteOrderMark mark;
 
     /// UTF-16 without a mark and UTF-32 are decoded without an error, as a text full of NULs. So a
-    /// text that has a NUL in its first two bytes, or right after its mark, is skipped whole.
+    /// text that has a NUL in its first two bytes, or its first two characters, ends there.
     private final boolean beginsWithNul;
 
+    private final boolean refusesC1Controls;
+
+    private long charsRead;
     private long line = 1;
     private int previous = -1;
     private boolean isAtEnd;
 
-    private TextReader(InputStream bytes, String name, Charset unmarked) throws IOException {
+    private TextReader(InputStream bytes, String name, Charset unmarked, boolean refusesC1Controls) throws IOException {
         this.bytes = bytes;
         this.name = name;
+        this.refusesC1Controls = refusesC1Controls;
         // Nothing here may wait for bytes beyond the first line, because a user may be typing.
         byte[] first = bytes.readNBytes(1);
         this.isAtEnd = first.length == 0;
@@ -86,7 +91,13 @@ public final class TextReader extends Reader {
 
     /// Returns a reader of a stream in this encoding, unless a byte order mark names another.
     public static TextReader of(InputStream in, String name, Charset encoding) throws IOException {
-        return new TextReader(in, name, encoding);
+        return new TextReader(in, name, encoding, false);
+    }
+
+    /// Returns a reader of a stream that is only presumed to be ISO 8859-1. The bytes 0x80 to 0x9F
+    /// are malformed: they are controls there, but `€`, quotes and dashes in Windows-1252.
+    public static TextReader presumingLatin(InputStream in, String name) throws IOException {
+        return new TextReader(in, name, ISO_8859_1, true);
     }
 
     /// Like [#of], but takes no byte from the stream beyond the line that is being read. Another
@@ -140,8 +151,10 @@ public final class TextReader extends Reader {
     private void check(char next) throws MalformedTextException {
         int last = previous;
         previous = next;
-        isAtEnd = last < 0 && (beginsWithNul || next == 0);
-        if (isAtEnd || (next == MALFORMED && !Character.isHighSurrogate((char) last))) {
+        isAtEnd = charsRead++ < 2 && (beginsWithNul || next == 0);
+        if (isAtEnd
+                || (next == MALFORMED && !Character.isHighSurrogate((char) last))
+                || (refusesC1Controls && next >= 0x80 && next <= 0x9f)) {
             throw new MalformedTextException(place());
         } else if (next == '\r' || (next == '\n' && last != '\r')) {
             line++;

@@ -80,6 +80,13 @@ final class TextReaderTest {
     }
 
     @Test
+    void utf16WithoutAMark_isRefusedAlsoIfItsFirstLineIsEmpty() throws IOException {
+        TextReader reader = reader("\na=1\n".getBytes(UTF_16LE));
+
+        assertThatThrownBy(() -> IOUtils.toString(reader)).hasMessageStartingWith("f:2 is not UTF-8");
+    }
+
+    @Test
     void unbufferedReader_leavesTheNextLineInTheStream() throws IOException {
         for (String line : List.of("", "a", "battery staple")) {
             InputStream in = new ByteArrayInputStream((line + "\nrest").getBytes(UTF_8));
