@@ -209,7 +209,21 @@ public final class FullDisk extends Lab {
     /// Reads all pairs as ranges, and checks them.
     private void verify(ServerProcess server) {
         try (Connection connection = Subject.connect(server, 1)) {
-            all.forEach(pairs -> pairs.foundKeys(pairs.scan(connection, pairs.prefix())));
+            all.forEach(pairs -> pairs.foundKeys(scan(connection, pairs)));
+        }
+    }
+
+    /// A full store may end a slow range that keeps its old files. The next one keeps none of them.
+    private List<String> scan(Connection connection, ExpectedPairs pairs) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return pairs.scan(connection, pairs.prefix());
+            } catch (LongboatException e) {
+                if (!e.reason().equals("CALLER_SILENT") || attempt == REFUSALS_IN_A_ROW) {
+                    throw e;
+                }
+                findings.count("ranges that were ended for their disk space", 1);
+            }
         }
     }
 
