@@ -13,6 +13,7 @@ import dev.longboat.engine.internal.site.SiteStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import junit.framework.TestCase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,11 @@ final class EmbeddedTypedStoreTest extends EngineContract {
     @Override
     TypedStore openAnother(Path directory) {
         return open(directory);
+    }
+
+    @Override
+    boolean runs(TestCase test) {
+        return true;
     }
 
     private static Store open(Path directory) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Four processes work on a queue (OC7) at three real nodes. Each result is an increment, so a
 /// second one would show. Each run appends a line to a file outside the store.
-@Tag("ci")
+@Tag("long")
 final class JobQueueClusterTest {
     private static final int CALM_JOBS = 400;
     private static final int JOBS = 2000;

@@ -15,6 +15,7 @@ import dev.longboat.concurrent.Codec;
 import dev.longboat.concurrent.FencedLock;
 import dev.longboat.concurrent.StoreMap;
 import dev.longboat.concurrent.UndecodableEntryException;
+import dev.longboat.testkit.Effort;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -84,12 +85,20 @@ abstract class MapContract extends WatchContract {
         });
     }
 
+    /// Whether this case of Guava's suites runs. Except in the long tier, each kind of store takes
+    /// another eighth of them, because their 1,700 cases take minutes over a network.
+    boolean runs(TestCase test) {
+        return (getClass().getSimpleName() + test).hashCode() % Effort.of(8, 1) == 0;
+    }
+
     @SuppressWarnings("JdkObsolete") // Guava builds suites of JUnit 3.
-    private static DynamicNode dynamic(junit.framework.Test test) {
+    private DynamicNode dynamic(junit.framework.Test test) {
         return test instanceof TestSuite suite
                 ? DynamicContainer.dynamicContainer(
                         suite.getName(),
-                        Collections.list(suite.tests()).stream().map(MapContract::dynamic))
+                        Collections.list(suite.tests()).stream()
+                                .filter(each -> !(each instanceof TestCase one) || runs(one))
+                                .map(this::dynamic))
                 : DynamicTest.dynamicTest(test.toString(), ((TestCase) test)::runBare);
     }
 

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.longboat.api.Key;
 import dev.longboat.cli.LbClient;
+import dev.longboat.releases.life.TrainedBuild;
 import dev.longboat.rig.Child;
 import dev.longboat.rig.Peer;
 import dev.longboat.rig.ServerProcess;
@@ -47,7 +48,7 @@ public final class Processes implements Closeable {
     record Result(int exitCode, List<String> lines) {}
 
     public Processes(Path directory) {
-        this(directory, Build.present());
+        this(directory, TrainedBuild.BUILD);
     }
 
     public Processes(Path directory, Build build) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.longboat.cli.LbClient;
+import dev.longboat.releases.life.TrainedBuild;
 import dev.longboat.rig.Ports;
 import dev.longboat.server.LbServer;
 import java.io.Closeable;
@@ -42,7 +43,7 @@ final class RecipeShell implements Closeable {
     RecipeShell(Path directory) throws IOException {
         this.directory = directory;
         Files.createDirectories(directory.resolve("transcript"));
-        install("bin", Build.present());
+        install("bin", TrainedBuild.BUILD);
         ProcessBuilder bash = new ProcessBuilder("bash")
                 .directory(directory.toFile())
                 .redirectErrorStream(true)

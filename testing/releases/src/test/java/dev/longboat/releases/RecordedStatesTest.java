@@ -80,15 +80,15 @@ final class RecordedStatesTest {
     }
 
     static Stream<Recording> salvaged() {
-        return Recording.named("salvaged");
+        return Recording.sampled("salvaged");
     }
 
     static Stream<Recording> diverged() {
-        return Recording.named("diverged");
+        return Recording.sampled("diverged");
     }
 
     static Stream<Recording> copies() {
-        return Recording.named("live-copy");
+        return Recording.sampled("live-copy");
     }
 
     static Stream<Recording> outages() {
@@ -100,7 +100,7 @@ final class RecordedStatesTest {
     }
 
     static Stream<Recording> options() {
-        return Recording.named("cluster-options");
+        return Recording.sampled("cluster-options");
     }
 
     @ParameterizedTest

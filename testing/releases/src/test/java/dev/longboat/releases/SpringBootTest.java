@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// Builds the examples for Spring Boot under Boot's own versions of all libraries, and runs their
 /// fat jars. Longboat's artifacts are the poms and the classes of this build.
-@Tag("ci")
+@Tag("long")
 final class SpringBootTest {
     private static final Path ROOT = MavenProjectsTest.root();
     private static final Path JDK = Path.of(System.getProperty("java.home"));

@@ -29,7 +29,7 @@ record ClientLoop(ClientRun shared, Connection connection, int number, Splittabl
             for (long turn = 0; ; turn++) {
                 double place = turn + (double) number / workload.clients();
                 long due = workload.isOpenLoop() ? shared.startNanos() + (long) (gap * place) : System.nanoTime();
-                if (!shared.claim(due)) {
+                if (!shared.claim(due, turn == 0)) {
                     break;
                 }
                 boolean isRead = random.nextInt(100) < workload.readPercent();

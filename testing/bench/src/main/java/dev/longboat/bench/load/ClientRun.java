@@ -52,9 +52,11 @@ final class ClientRun {
     /// Takes one of the operations that the run has left. Returns false when the run is over.
     ///
     /// @param nanos when the operation is to begin
-    boolean claim(long nanos) {
+    /// @param isFirst whether it is a client's first. That is made also if its thread has started
+    ///     too late, so that no run ends without a figure.
+    boolean claim(long nanos, boolean isFirst) {
         return failure.get() == null
-                && nanos - endNanos < 0
+                && (nanos - endNanos < 0 || isFirst)
                 && (workload.operations() == 0 || claimed.getAndIncrement() < workload.operations());
     }
 

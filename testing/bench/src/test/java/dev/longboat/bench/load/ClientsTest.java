@@ -73,6 +73,16 @@ final class ClientsTest {
     }
 
     @Test
+    void run_whoseTimeIsUpBeforeItsClientsStart_hasAnOperationOfEach() throws Exception {
+        Workload workload = Workload.of(10, 64);
+        run(store, workload.loading(1));
+        try (Library target = new Library(directory, _ -> store);
+                Clients clients = new Clients(target, "", workload.withClients(3))) {
+            assertThat(clients.run(Duration.ZERO, SILENT).operations()).isEqualTo(3);
+        }
+    }
+
+    @Test
     void read_ofAnotherValue_endsTheRun() throws Exception {
         Workload workload = Workload.of(10, 64);
         run(store, workload.loading(1));

@@ -3,6 +3,7 @@ package dev.longboat.releases.life;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.longboat.releases.Build;
+import dev.longboat.testkit.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /// Takes every kind of store through every event, and writes the table of uses by events to
 /// `target/life-table.txt`. `-Dlongboat.only=REGEX` chooses runs by their names, such as
-/// `SITE restore`.
+/// `SITE restore`. Except in the long tier, each event happens to one kind of server, by turns.
 final class LifeTableTest {
     /// The servers of a life often wait, so several lives share the processors.
     private static final int THREADS = Integer.getInteger("longboat.threads", 2);
@@ -47,6 +48,7 @@ final class LifeTableTest {
             }
         };
         for (List<Event> events : Catalog.LIVES) {
+            List<Runnable> possible = new ArrayList<>();
             for (Catalog.Kind kind : Catalog.Kind.values()) {
                 List<Use> uses = kind.uses(events);
                 List<Cell> impossible = events.stream()
@@ -60,8 +62,15 @@ final class LifeTableTest {
                 cells.addAll(impossible);
                 String name = kind + " " + events.stream().map(Event::name).collect(Collectors.joining(", "));
                 if (impossible.isEmpty()) {
-                    submit.accept(name, () -> Life.play(uses, events, events.size(), new Random(name.hashCode())));
+                    Callable<List<Cell>> life =
+                            () -> Life.play(uses, events, events.size(), new Random(name.hashCode()));
+                    possible.add(() -> submit.accept(name, life));
                 }
+            }
+            if (Effort.isLong() || !ONLY.isEmpty()) {
+                possible.forEach(Runnable::run);
+            } else {
+                possible.get(Catalog.LIVES.indexOf(events) % possible.size()).run();
             }
         }
         for (Event event : Catalog.EVENTS) {
@@ -70,7 +79,7 @@ final class LifeTableTest {
                             why -> cells.add(Cell.impossible(EmbeddedLife.USE, event, why)),
                             () -> submit.accept("EMBEDDED " + event.name(), () -> List.of(EmbeddedLife.play(event))));
         }
-        if (ONLY.isEmpty()) {
+        if (Effort.isLong() && ONLY.isEmpty()) {
             tests.add(DynamicTest.dynamicTest("no cell is empty", () -> write(cells)));
         }
         return tests.stream().onClose(threads::shutdownNow);

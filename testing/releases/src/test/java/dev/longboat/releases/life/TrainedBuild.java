@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/// This build with an archive of its loaded classes (AppCDS), because the starts of servers take
-/// much of a life. It is made once in a process. Immutable.
-final class TrainedBuild {
-    static final Build BUILD = train(new Scratch().directory());
+/// This build with an archive of its loaded classes (AppCDS), because starts take most of the time
+/// of a test with processes. It is made once in a process. Immutable.
+public final class TrainedBuild {
+    public static final Build BUILD = train(new Scratch().directory());
 
     private TrainedBuild() {}
 
