@@ -45,16 +45,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- In make test, this module runs almost alone. The tests with a server mostly wait, so they begin first. -->
-      <id>both-cores</id>
-      <activation><property><name>longboat.javaOnly</name></property></activation>
-      <properties>
-        <forkCount>2</forkCount>
-        <surefire.runOrder>reversealphabetical</surefire.runOrder>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// The contract on a client of a real server.
+@Tag("ci")
 final class ServedTypedStoreTest extends ClientContract {
     private final int consolePort = Ports.free();
     private final ServedStore server;
@@ -71,7 +72,6 @@ final class ServedTypedStoreTest extends ClientContract {
 
     /// The heap is so large that no collection comes by itself.
     @Test
-    @Tag("ci")
     void forgottenCursors_doNotExhaustNativeMemory() throws Exception {
         store.putAll(IntStream.range(0, 300)
                 .mapToObj(i -> Operation.put("u/" + i, "x".repeat(10_000)))

@@ -54,6 +54,7 @@ final class MemberTest extends MemberFixture {
     }
 
     @Test
+    @Tag("ci")
     void changesThatWouldLoseTheMajority_areRefusedByName() throws IOException {
         List<Member> three = three();
         Member n2 = three.get(1);

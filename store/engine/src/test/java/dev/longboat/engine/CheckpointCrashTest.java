@@ -123,6 +123,7 @@ final class CheckpointCrashTest {
     }
 
     @Test
+    @Tag("ci")
     void cutAtSomePoints_onWindows_leavesAWholeCheckpointOrNone() throws IOException {
         SimDisk disk = new SimDisk().likeWindows();
         cutEverywhere(disk, Bug.NONE, 2, Effort.of(11, 1));

@@ -46,6 +46,7 @@ final class MovedValuesTest {
     /// The value rots on the disk, so only the cache can answer.
     @ParameterizedTest
     @ValueSource(ints = {5000, 100_000})
+    @Tag("ci")
     void cachedValue_staysCached_whenItIsMoved(int length) {
         byte[] value = samples.bytes(length);
         try (Store store = open(

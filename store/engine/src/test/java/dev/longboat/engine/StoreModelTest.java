@@ -25,6 +25,7 @@ final class StoreModelTest {
     }
 
     @Test
+    @Tag("ci")
     void randomHistory_onWindows_answersLikeTheModel() {
         Seeds.of(StoreModelTest.class).run(8, seed -> {
             StoreOptions tiny = StoreOptions.tiny();

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,6 +145,7 @@ final class TrivialMovesTest {
     /// same merge would be picked for ever.
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
+    @Tag("ci")
     void damagedTableAtTheBottom_letsTheMergesComeToRest(int which) {
         StoreOptions options =
                 OPTIONS.toBuilder().memtableRowsMax(500).mergeFanIn(4).build();

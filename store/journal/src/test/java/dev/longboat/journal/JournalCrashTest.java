@@ -34,6 +34,7 @@ class JournalCrashTest {
     }
 
     @Test
+    @Tag("ci")
     void cutAnywhere_onWindows_losesNothingAcknowledged() throws IOException {
         for (long seed = 1; seed <= Effort.of(1, SEEDS); seed++) {
             CrashStates crashes = cutEverywhere(new SimDisk().likeWindows(), PlantedBug.NONE, seed, 20);

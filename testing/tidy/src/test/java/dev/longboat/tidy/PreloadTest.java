@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,6 +64,7 @@ final class PreloadTest {
         "java*, exec sleep 600, 1, lbserver",
         "lbclient*, exec sleep 600, 1, lbserver"
     })
+    @Tag("ci")
     void trainingThatFailsOrHangs_failsNoBuild_andLeavesNoCacheAndNoProcess(
             String call, String fault, int seconds, String cache) throws Exception {
         Shell.Ended ended = preload("case $call in " + call + ") " + fault + " ;; esac", seconds);
